@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -103,11 +104,29 @@ final class LateFiles {
     origin.requireAllSignaturesKnown();
   }
 
-  /** Gives a previous process that still holds the home's lock some time to exit. */
+  /**
+   * Gives a previous process that still holds the home's lock some time to exit. A node that
+   * converts its archive takes longer, which must not end the archive's service for good.
+   */
   static void awaitUnlocked(HomeLayout home, Consumer<String> say) {
+    Optional<Long> holder = findLockHolder(home);
+    Path root = home.root().toAbsolutePath().normalize();
+    HomeLayout owner = new HomeLayout(root.resolve("..").normalize());
+    if (holder.isPresent()
+        && owner.archive().root().equals(root)
+        && holder.equals(findLockHolder(owner))) {
+      throw notReadyError(
+          "The node of "
+              + owner.root()
+              + " is converting this archive. Try again when it has started.");
+    }
     new StartupWait(say)
         .awaitOrTimeOut(
             () -> HomeLock.findHolder(home).isEmpty(), "another process uses this home");
+  }
+
+  private static Optional<Long> findLockHolder(HomeLayout home) {
+    return HomeLock.findHolder(home).flatMap(use -> use.pid().stream().boxed().findFirst());
   }
 
   private static OperatorError notReadyError(String message) {

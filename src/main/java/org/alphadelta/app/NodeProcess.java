@@ -73,7 +73,6 @@ import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeVolumes;
@@ -221,7 +220,10 @@ final class NodeProcess {
     } catch (OperatorError e) {
       return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
-    new FormatFile(home).raiseToCurrent(disk);
+    StartConversion.convertHome(disk, home);
+    if (indexesAccounts()) {
+      StartConversion.convertArchiveIfUnlocked(disk, home.archive());
+    }
     disk.mkdirs(AtomicFile.parentOf(home.recentLog()));
     LogAppender.mirrorToFile(home.recentLog());
     ProcessReport.saveSettings(config);

@@ -267,6 +267,9 @@ final class StartCommand extends AdnCommand {
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
       try (KeySource source = KeySource.open(config, nodeKey, shell())) {
         HomeFiles.findSigningOrigin(config).ifPresent(LateFiles::requireSigningState);
+        if (mainnet.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
+          StartConversion.convertHome(disk, existing); // The handover signs, and opens the stores.
+        }
         Retention retention = StartSettings.retention(config.settings());
         long now = wiring.clock().millis();
         Pins pins =

@@ -81,7 +81,7 @@ final class BackupRestore extends AdnCommand {
     Restore restore = planRestore(backup, layout);
     boolean configured = FileStatus.exists(layout.config());
     boolean pinned = FileStatus.exists(layout.pins());
-    restore.run();
+    restore.run(this::printNote);
     progress().erase();
     if (configured) {
       printNote("note: " + layout.config() + " was already there, and is unchanged.");

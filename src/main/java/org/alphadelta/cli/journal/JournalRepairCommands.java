@@ -80,6 +80,7 @@ final class JournalRepairCommands {
         confirmation.warnAndConfirm(
             shell(),
             "The journal will be accepted as it is now. Records that were lost or changed before can no longer be detected.");
+        HomeFiles.convert(layout, shell());
         return new JournalRepair(new FileDisk(), layout).resetAnchor(Instant.now());
       } catch (StoreDamage damage) {
         throw OperatorError.no(
@@ -125,6 +126,7 @@ final class JournalRepairCommands {
                 + ". Data that is only in the journal, such as this validator's votes that "
                 + "are not in a block yet, is not copied to the new journal. The chains and "
                 + "the signing state are not changed.");
+        HomeFiles.convert(layout, shell());
         JournalRepair.Retired retired =
             new JournalRepair(new FileDisk(), layout).quarantineJournal();
         List<String> lines = new ArrayList<>(formatStreamHeads(retired.links()));

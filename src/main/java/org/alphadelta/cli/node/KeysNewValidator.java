@@ -58,6 +58,7 @@ final class KeysNewValidator extends AdnCommand {
     KeyPair key = KeyPair.generate(shell().random());
     try (HomeLock lock = HomeFiles.lock(config.home())) {
       SigningHold.of(layout).requireNone();
+      HomeFiles.convert(layout, shell());
       createSignStates(
           layout, key.publicKey()); // first, so that no crash leaves a key without them
       KeyFile.write(config.validatorFile(), key, passphrase, shell().random());

@@ -27,6 +27,7 @@ import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.conversion.AnyStore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -97,7 +98,10 @@ final class AccountExport extends AdnCommand {
     try (ScratchFolder scratch =
             ScratchFolder.createPreferablyIn(view.home().blocks(pair.id(), chain));
         LevelBlockStore store =
-            view.openCopy(pair.id(), chain, scratch.path().resolve("blocks"), Retention.STANDARD)) {
+            AnyStore.openCopy(
+                view.home().blocks(pair.id(), chain),
+                scratch.path().resolve("blocks"),
+                Retention.STANDARD)) {
       long at = height.orElse(store.height());
       ChainState state = readState(store, pair.of(chain), at);
       progress().erase();

@@ -183,6 +183,9 @@ public enum LogCode {
   STORAGE_WRITE_FAILED(WARN, ONCE, "A write has failed, and will be retried. Check the disk."),
   STORAGE_MEMPOOL_DAMAGED(WARN, FEW, "Saved pending transactions cannot be read."),
 
+  STORAGE_CONVERTING(
+      INFO, ALL, "An earlier version's files are being converted. Gives the progress."),
+  STORAGE_CONVERTED(INFO, FEW, "An earlier version's files are converted."),
   STORAGE_PRUNED(INFO, FEW, "A chain has deleted its old blocks."),
   STORAGE_PRUNING_FAILED(WARN, FEW, "Old blocks or states cannot be deleted. Check the disk."),
   STORAGE_INDEX_DAMAGED(WARN, FEW, "A file of an index is damaged. The node builds it again."),

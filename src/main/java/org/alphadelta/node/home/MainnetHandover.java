@@ -145,6 +145,11 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     return proven;
   }
 
+  /** Returns whether {@link #verifyAndArchiveOldChains} will move any chains. */
+  public boolean hasChainsToArchive(GenesisPairId pair) {
+    return !readEarlierPairs(readGenesis(pair)).isEmpty();
+  }
+
   /**
    * Returns the id of the Alpha and Delta chains that {@code adn start --archive} serves from this
    * home. These are normally the home's current chains. If the home was upgraded to mainnet but its
@@ -327,6 +332,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
     GenesisPair last = earlier.get(earlier.size() - 1);
     disk.mkdirs(archive.chains());
     new FormatFile(archive).writeIfAbsent(disk);
+    new FormatFile(archive).raiseToCurrent(disk); // An earlier release may have begun the move.
     copy(home.pins(), archive.pins());
     CertificateStore proofs = new CertificateStore(disk, archive);
     new CertificateStore(disk, home).readAll().forEach(proofs::save);

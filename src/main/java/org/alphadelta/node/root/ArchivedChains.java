@@ -22,6 +22,7 @@ import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.conversion.AnyStore;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -94,7 +95,8 @@ public final class ArchivedChains implements AutoCloseable {
     Path copy = archive.home().archivedStoreCopy(pair, kind);
     new FileTree(disk, copy).delete();
     try {
-      return archive.openCopy(pair, kind, copy, Retention.STANDARD.withAccountIndex(true));
+      return AnyStore.openCopy(
+          archive.home().blocks(pair, kind), copy, Retention.STANDARD.withAccountIndex(true));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot copy the archived blocks to " + copy, e);
     }

@@ -30,11 +30,12 @@ import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.storage.chain.ChainPointer;
-import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.HomeVolumes;
@@ -59,7 +60,7 @@ public final class HomeFiles {
               + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
               + "home with 'adn init'.");
     }
-    new HomeView(home).requireReadable();
+    new FormatFile(home).requireReadable();
     return home;
   }
 
@@ -162,6 +163,14 @@ public final class HomeFiles {
       lock.close();
       throw unfinished;
     }
+  }
+
+  /**
+   * Converts a locked home of an earlier release. A command calls this once it is sure to write
+   * what that release might misread.
+   */
+  public static void convert(HomeLayout home, OperatorShell shell) {
+    Conversion.ofHome(new FileDisk(), home).run(shell::printNote);
   }
 
   /** Reads and decrypts the key that identifies the node to its peers. */

@@ -17,7 +17,7 @@ import org.alphadelta.node.config.PinFile;
 import org.alphadelta.node.home.HomeFormat;
 import org.alphadelta.node.home.StartCheck;
 import org.alphadelta.protocol.genesis.Pins;
-import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.conversion.AnyStore;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
@@ -43,8 +43,7 @@ public record HomeCheck(JournalVerifier verifier) {
       runStartCheck(new FileDisk(), copy, origin);
       found.addAll(checkHome(copy, isVouchedFor));
       // A mainnet node never writes to its archive, so nothing else would notice damage there.
-      new HomeView(copy.archive())
-          .stores()
+      AnyStore.listIn(copy.archive())
           .forEach(store -> store.audit(isVouchedFor).requireUndamaged());
     } catch (StoreDamage damage) {
       found.add(Finding.of(damage));

@@ -13,6 +13,7 @@ import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.StoredBlocks;
+import org.alphadelta.storage.conversion.AnyStore;
 import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
@@ -83,7 +84,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
           // Without its marker, the copy would pass for a complete store.
           new FileTree(new FileDisk(), target.blocks(pair, kind)).delete();
         } else {
-          store.copyTo(target.blocks(pair, kind), this::copyDatabase, reuse::linkOrCopy);
+          new AnyStore(store)
+              .copyTo(target.blocks(pair, kind), this::copyDatabase, reuse::linkOrCopy);
         }
       }
     }

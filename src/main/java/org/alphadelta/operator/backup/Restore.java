@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
@@ -24,6 +25,7 @@ import org.alphadelta.node.home.JournalRepair;
 import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.runtime.PendingEvents;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -32,6 +34,7 @@ import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.Quarantine;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Room;
@@ -152,6 +155,7 @@ public final class Restore {
                 path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
           }
         });
+    room.addRequiredSpace(home.chains().resolve("stores"), backup.measureBytesToConvert());
     Path quarantined = home.quarantine().resolve("data");
     for (Path old : pathsToQuarantine()) {
       room.addRequiredSpace(quarantined, new FileTree(disk, old).bytesNeededToMoveTo(quarantined));
@@ -209,8 +213,12 @@ public final class Restore {
         || (path.startsWith("signing/") && !path.equals("signing/journal.anchor"));
   }
 
-  /** Restores the backup, durably. The caller must have held the home's lock since the plan. */
-  public void run() throws IOException {
+  /**
+   * Restores the backup, durably. The caller must have held the home's lock since the plan.
+   *
+   * @param converting receives the progress, if an earlier release has written the backup
+   */
+  public void run(Consumer<String> converting) throws IOException {
     try {
       RestoreNote note =
           RestoreNote.parse(hold.restoringMarker().readLines())
@@ -225,6 +233,7 @@ public final class Restore {
       markRestoringAndQuarantineData(note);
       writeFiles();
       HomeCheck.runStartCheck(disk, home, backup.manifest().origin());
+      convert(converting);
       writePendingRestoreEvent(note);
       if (outcome() == Outcome.MOVED) {
         hold.retiredMarker().clear();
@@ -238,6 +247,16 @@ public final class Restore {
     } catch (DiskFailure failure) {
       room.throwIfDiskFull(failure);
       throw failure;
+    }
+  }
+
+  private void convert(Consumer<String> progress) {
+    Conversion.ofHome(disk, home).run(progress);
+    Conversion archive = Conversion.ofHome(disk, home.archive());
+    if (archive.isDue()) {
+      try (HomeLock lock = HomeLock.acquire(home.archive())) {
+        archive.run(progress);
+      }
     }
   }
 

@@ -19,11 +19,11 @@ import org.alphadelta.core.crypto.HomeOwner;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
-import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -60,7 +60,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
       throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");
     }
     HomeOwner.requireMayWrite(home.root()); // before the operator is asked to confirm
-    new HomeView(home).requireReadable();
+    new FormatFile(home).requireReadable();
     boolean known =
         FileStatus.exists(home.config())
             || FileStatus.exists(home.journalAnchor())

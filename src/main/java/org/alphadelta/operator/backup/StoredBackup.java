@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -24,12 +25,14 @@ import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFile;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.disk.StoreDamage;
 
@@ -61,7 +64,6 @@ public final class StoredBackup {
   public static StoredBackup openAndVerify(Path directory) throws IOException {
     StoredBackup backup = new StoredBackup(directory, readManifest(directory));
     backup.forEach(entry -> backup.readVerified(entry, piece -> {}));
-    new HomeView(new HomeLayout(directory.resolve(HOME))).requireConvertedStores();
     return backup;
   }
 
@@ -126,6 +128,18 @@ public final class StoredBackup {
 
   public BackupManifest manifest() {
     return manifest;
+  }
+
+  /** Returns the free bytes that converting the restored home and its archive needs. */
+  long measureBytesToConvert() {
+    HomeLayout home = new HomeLayout(directory.resolve(HOME));
+    try {
+      return Stream.of(home, home.archive())
+          .mapToLong(one -> Conversion.ofHome(new ReadOnlyDisk(), one).measureBytesToWrite())
+          .sum();
+    } catch (StoreDamage damage) {
+      throw invalidBackupError(damage.what());
+    }
   }
 
   /** Visits the files in the order of their paths. */

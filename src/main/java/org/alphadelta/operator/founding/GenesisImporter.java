@@ -103,6 +103,7 @@ public final class GenesisImporter {
     HomeLock lock = HomeFiles.lock(existing);
     try {
       requireNoOtherGenesis(existing, pair, pins);
+      HomeFiles.convert(existing, shell);
       List<AccountsRoot> missing =
           GenesisAccounts.of(pair, GenesisAccounts.stateFilesBeside(file), progress)
               .verifyAndCopy(Optional.of(new StateFiles(disk, existing.state())));

@@ -147,8 +147,8 @@ public final class SignerRecovery {
         || owner.readHistory().hasHadSignState()) {
       throw OperatorError.no("This validator has been in use. Give --node in place of --new-key.");
     }
-    confirmation.accept(
-        "The key will sign from height 1. If it has ever signed, it can sign twice.");
+    confirmAndConvert(
+        owner, "The key will sign from height 1. If it has ever signed, it can sign twice.");
     owner.declareNeverSigned();
   }
 
@@ -348,6 +348,14 @@ public final class SignerRecovery {
           .printNote(
               "If an upgrade has already activated, signing on its chains is disabled until you repeat this command with one of their nodes. The same holds for the next upgrade, if this validator is the whole committee.");
     }
+    confirmAndConvert(owner, warning);
+  }
+
+  /** A signer's directory was converted when its state was opened. */
+  private void confirmAndConvert(StateOwner owner, String warning) {
     confirmation.accept(warning);
+    if (owner instanceof StateOwner.InHome) {
+      HomeFiles.convert(owner.origin().home(), context.shell());
+    }
   }
 }

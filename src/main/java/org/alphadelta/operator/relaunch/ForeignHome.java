@@ -51,6 +51,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
+import org.alphadelta.storage.conversion.AnyStore;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -260,8 +261,7 @@ final class ForeignHome {
     }
     Path copy = Files.createDirectories(scratch.blocks(pair.id(), kind));
     if (view.hasStore(pair.id(), kind)) {
-      new StoreFiles(view.home().blocks(pair.id(), kind)).copyWithHardLinksTo(copy);
-
+      new AnyStore(new StoreFiles(view.home().blocks(pair.id(), kind))).copyForOpening(copy);
     } else if (genesis.header().inheritsAccounts()) {
       GenesisPair source =
           view.readGenesis(UpgradeCertificates.source(requireLastUpgradeCertificate(client)))

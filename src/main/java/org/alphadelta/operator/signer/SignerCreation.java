@@ -150,6 +150,7 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
             "a key of " + layout.root());
       }
       confirmation.run();
+      HomeFiles.convert(layout, shell);
       createDirectory();
       List<HeldKey> keys = new ArrayList<>();
       for (Signer pair : pairs) {

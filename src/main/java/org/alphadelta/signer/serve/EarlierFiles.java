@@ -11,6 +11,7 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.storage.conversion.PermissionFolders;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.signing.SigningFolder;
@@ -19,13 +20,10 @@ import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The files from which a directory gets its first {@link ValidatorState}: a {@code signing/} like
- * that of a node, which {@code adn signer init} writes, and the folders in which adn 0.4.0 kept one
- * file for each permission. Without those files, the state knows nothing and needs a recovery.
+ * that of a node, which {@code adn signer init} writes, and the {@link PermissionFolders}, if there
+ * are any. Without those files, the state knows nothing and needs a recovery.
  */
 final class EarlierFiles {
-  private static final List<String> FOLDERS =
-      List.of("requests", "approved", "used", "dismissed", "signed", "remembered");
-
   private EarlierFiles() {}
 
   /** Writes nothing. Throws {@code StoreDamage} if a file in {@code signing/} is damaged. */
@@ -65,19 +63,19 @@ final class EarlierFiles {
   }
 
   private static void readPermissions(SignerHome home, ValidatorState.Draft next) {
-    readIntact(home, "remembered", ValidatorState.RememberedSince.CODEC)
+    readIntact(home, PermissionFolders.REMEMBERED, ValidatorState.RememberedSince.CODEC)
         .forEach(one -> next.remembered.put(one.chain(), one));
-    readIntact(home, "requests", Permission.CODEC)
+    readIntact(home, PermissionFolders.REQUESTS, Permission.CODEC)
         .limit(SignerMessage.MAX_AWAITING)
         .forEach(one -> next.requests.put(one.id(), one));
-    readIntact(home, "approved", Approved.CODEC)
+    readIntact(home, PermissionFolders.APPROVED, Approved.CODEC)
         .forEach(one -> next.approvals.put(one.permission().id(), one));
-    readIntact(home, "used", Approved.CODEC)
+    readIntact(home, PermissionFolders.USED, Approved.CODEC)
         .map(Approved::asUsed)
         .filter(one -> one.isInForce(home.clock().instant()))
         .forEach(one -> next.approvals.put(one.permission().id(), one));
-    var used = new HashedFiles<>(home, "used", Approved.CODEC);
-    var signed = new HashedFiles<>(home, "signed", Permission.CODEC);
+    var used = new HashedFiles<>(home, PermissionFolders.USED, Approved.CODEC);
+    var signed = new HashedFiles<>(home, PermissionFolders.SIGNED, Permission.CODEC);
     Stream.concat(signed.ids().stream(), used.ids().stream())
         .map(
             id ->
@@ -113,7 +111,6 @@ final class EarlierFiles {
     home.disk()
         .list(signing, name -> name.endsWith(".slot"))
         .forEach(name -> paths.add(signing.resolve(name)));
-    FOLDERS.forEach(folder -> paths.add(home.root().resolve(folder)));
     paths.forEach(path -> new FileTree(home.disk(), path).delete());
   }
 }

@@ -22,11 +22,12 @@ import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.signer.FileMessage;
+import org.alphadelta.storage.conversion.Conversion;
+import org.alphadelta.storage.conversion.PermissionFolders;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileTree;
-import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -135,20 +136,34 @@ final class FileStateStore implements StateStore {
   }
 
   private void prepareFiles() {
-    FormatFile format = new FormatFile(home.layout());
+    PermissionFolders.StateWriter writer =
+        new PermissionFolders.StateWriter() {
+          @Override
+          public Path file() {
+            return path(home);
+          }
+
+          @Override
+          public void check() {
+            Content unused = readContent();
+          }
+
+          @Override
+          public void write() {
+            completeValidatorFile();
+          }
+        };
+    Conversion.ofSigner(home.disk(), home.layout(), writer).run(line -> {});
+    completeValidatorFile();
+    readValidator().chains().forEach(this::openChain);
+  }
+
+  /** Writes the file of a new signer, or finishes an interrupted commit. */
+  private void completeValidatorFile() {
     boolean exists = home.disk().exists(path(home));
-    if (exists
-        && format.requireReadable() < FormatFile.SIGNER
-        && home.disk().exists(home.layout().signingOriginFile())) {
-      throw new StoreDamage(
-          path(home),
-          0,
-          "an earlier version of adn may have signed since this file was written; move it away, and run 'adn signer recover'");
-    }
     Content found = readContent();
     boolean isReady =
         exists && found.equals(new Content(withChainsOnDisk(found.validator()), List.of()));
-    format.raiseToCurrent(home.disk());
     if (!isReady) {
       HomeLock lock = lockValidatorFile();
       try (lock) {
@@ -160,7 +175,6 @@ final class FileStateStore implements StateStore {
     }
     syncIfNew(readContent());
     EarlierFiles.delete(home);
-    readValidator().chains().forEach(this::openChain);
   }
 
   /** A chain whose file is lost is not served. The history keeps it from starting afresh. */

@@ -14,7 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.alphadelta.core.UnsafeState;
@@ -54,7 +56,7 @@ public final class AccountPages implements AutoCloseable {
   static final int FILE_BYTES = 8 << 20;
 
   /** The most pages that are appended with one sync, about 2.5 MB. */
-  static final int APPEND_PAGES = 4096;
+  public static final int APPEND_PAGES = 4096;
 
   /** The most appends to one file, because its first lookup reads a table for each of them. */
   private static final int FILE_APPENDS = 1024;
@@ -108,6 +110,40 @@ public final class AccountPages implements AutoCloseable {
     files.requireNewStore(database::get);
     database.commit(batch -> putPageList(batch, PageList.EMPTY));
     return list;
+  }
+
+  /**
+   * Gives a store without a {@link PageList} its pages, and then deletes all other files in their
+   * folder. It may be repeated until the batch is committed.
+   *
+   * @param source passes on the pages in ascending order
+   * @param alsoInBatch adds changes to the batch that commits the list
+   */
+  public static void importPages(
+      Disk disk,
+      CheckedRecords database,
+      Consumer<Consumer<List<Page>>> source,
+      Sweep lastCollection,
+      UnaryOperator<WriteBatch> alsoInBatch) {
+    try (AccountPages pages = new AccountPages(disk, database, Retention.STANDARD)) {
+      disk.mkdirs(pages.folder);
+      disk.list(pages.folder, AccountPages::isPageFile)
+          .forEach(name -> disk.delete(pages.folder.resolve(name)));
+      source.accept(pages::appendToFiles);
+      database.commit(
+          batch ->
+              pages.putPageList(alsoInBatch.apply(batch), pages.list.withSweep(lastCollection)));
+      pages.files.deleteUnlisted(pages.list);
+    }
+  }
+
+  public static boolean isPageFile(String name) {
+    return name.endsWith(PageFile.SUFFIX);
+  }
+
+  /** Returns the error for damage of a store's accounts that no single file explains. */
+  public static StoreDamage damageError(Path folder, String what) {
+    return PageFiles.damageError(folder, 0, what);
   }
 
   /** Returns the key of a waiting page. */

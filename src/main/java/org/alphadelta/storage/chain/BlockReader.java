@@ -89,7 +89,7 @@ record BlockReader(
     if (segments.isLoaded()) {
       segments.requireAtMostOneUncommittedAppend();
     } else {
-      segments.requireNoFiles();
+      segments.requireNoneAbove(0);
     }
   }
 

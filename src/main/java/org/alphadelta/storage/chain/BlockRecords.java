@@ -54,7 +54,7 @@ public final class BlockRecords {
   private volatile @Nullable Members lastUsed;
 
   /** The packed parts of a record. The certificate is empty if the block has none. */
-  private record Body(Bytes certificate, Bytes transactions) {}
+  public record Body(Bytes certificate, Bytes transactions) {}
 
   private record Members(Hash committee, List<PublicKey> keys) {}
 
@@ -64,7 +64,7 @@ public final class BlockRecords {
    * @param database reads the value of a key
    * @param damaged reports what is wrong with the record of a key
    */
-  BlockRecords(
+  public BlockRecords(
       Function<byte[], Optional<byte[]>> database,
       BiFunction<byte[], String, StoreDamage> damaged) {
     this.database = database;
@@ -128,7 +128,7 @@ public final class BlockRecords {
    *
    * @throws StoreDamage if the header or the committee is missing, or does not fit the record
    */
-  Bytes unpack(long height, byte[] record, boolean withCertificate) {
+  public Bytes unpack(long height, byte[] record, boolean withCertificate) {
     Body body = splitRecord(height, record);
     return assembleBlock(
         height,
@@ -137,7 +137,7 @@ public final class BlockRecords {
         body.transactions());
   }
 
-  private Body splitRecord(long height, byte[] record) {
+  public Body splitRecord(long height, byte[] record) {
     try {
       ByteBuffer in = ByteBuffer.wrap(record);
       byte format = in.get();
@@ -211,7 +211,7 @@ public final class BlockRecords {
   }
 
   /** Returns a record that must exist. */
-  Bytes readRequired(byte[] key) {
+  public Bytes readRequired(byte[] key) {
     return Bytes.of(database.apply(key).orElseThrow(() -> damaged.apply(key, "is missing")));
   }
 

@@ -18,7 +18,7 @@ import org.iq80.leveldb.WriteBatch;
  * @param blocks the number of blocks after the newest lasting certificate
  * @param bytes at least their size in a block sync response
  */
-record CertificateWindow(long expired, int blocks, int bytes) {
+public record CertificateWindow(long expired, int blocks, int bytes) {
   /** At least the bytes that a block's encoding adds to its header and transactions. */
   private static final int FRAMING = 12;
 
@@ -26,7 +26,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
   private static final int EXPIRED_AT_ONCE = 2 * BlockBatch.MAX_BLOCKS;
 
   /** Returns the window of a store whose certificates up to a height all last. */
-  static CertificateWindow emptyAfter(long height) {
+  public static CertificateWindow emptyAfter(long height) {
     return new CertificateWindow(height, 0, 0);
   }
 
@@ -35,7 +35,7 @@ record CertificateWindow(long expired, int blocks, int bytes) {
     return new CertificateWindow(in.getLong(), in.getInt(), in.getInt());
   }
 
-  byte[] encode() {
+  public byte[] encode() {
     return ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES)
         .putLong(expired)
         .putInt(blocks)

@@ -1,15 +1,11 @@
 package org.alphadelta.storage.chain;
 
-import com.google.common.collect.Iterables;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainKind;
@@ -21,9 +17,7 @@ import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.protocol.ledger.proof.ChainTrust;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.proof.History;
-import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.leveldb.LevelCopy;
@@ -32,32 +26,10 @@ import org.alphadelta.storage.leveldb.LevelCopy;
  * Reads the chains of a home, and changes nothing there. Its node may be running. Every method
  * blocks, and throws {@code StoreDamage} for a damaged file.
  *
- * <p>Opening LevelDB writes, so this class opens copies of the stores. {@link StoredBlocks} reads
- * single records without a copy.
+ * <p>Opening LevelDB writes, so {@link StoredBlocks} reads single records from its files.
  */
 public record HomeView(HomeLayout home) {
   private static final Disk DISK = new ReadOnlyDisk();
-
-  /**
-   * Fails with exit code 11 unless this build reads the home's format, and every block store of the
-   * home and of its archive. Call it before anything writes there, even the lock.
-   */
-  public void requireReadable() {
-    new FormatFile(home).requireReadable();
-    requireConvertedStores();
-  }
-
-  /** The part of {@link #requireReadable} for a backup, whose manifest has the format. */
-  public void requireConvertedStores() {
-    for (StoreFiles store : Iterables.concat(stores(), new HomeView(home.archive()).stores())) {
-      if (store.isUnconverted()) {
-        throw new OperatorError(
-            ExitCode.WRONG_BUILD,
-            store.directory()
-                + " is a block store from before adn 0.4.0, and only that release converts it. Nothing was changed. Start this home, archive or restored backup once with 0.4.0; see docs/reference/formats.md.");
-      }
-    }
-  }
 
   /** Returns the id of the chains that the home runs, or empty if it has no genesis yet. */
   public Optional<GenesisPairId> readCurrentPair() {
@@ -140,16 +112,5 @@ public record HomeView(HomeLayout home) {
         .filter(store -> !store.isUnfinished())
         .map(StoreFiles::directory)
         .toList();
-  }
-
-  /**
-   * Opens a copy of a chain's store, made of hard links where possible. The caller closes the
-   * store, and deletes the directory {@code copy}.
-   */
-  public LevelBlockStore openCopy(
-      GenesisPairId pair, ChainKind kind, Path copy, Retention retention) throws IOException {
-    new StoreFiles(home.blocks(pair, kind)).copyWithHardLinksTo(copy);
-
-    return LevelBlockStore.open(copy, retention);
   }
 }

@@ -45,7 +45,7 @@ import org.iq80.leveldb.WriteBatch;
  * to the other: the state after the committee split, and an inherited state at height 0. A genesis
  * state from state files is pinned too, because feeds begin with its balances.
  */
-final class LevelState {
+public final class LevelState {
   /**
    * The maximum number of old states that are deleted with each new state. The limit keeps write
    * batches small.
@@ -282,7 +282,7 @@ final class LevelState {
    * Returns the record number of a state tree's root, or 0 for an empty tree. The root is written
    * last, so this is the highest record number in the tree.
    */
-  static long recordNumberOf(StateNode root) {
+  public static long recordNumberOf(StateNode root) {
     return root instanceof Stored stored ? stored.number() : 0;
   }
 
@@ -356,7 +356,7 @@ final class LevelState {
   }
 
   /** Encodes the unsaved nodes of one state tree, and gives the new records consecutive numbers. */
-  private static final class Writing {
+  public static final class Writing {
     private final List<Page> added = new ArrayList<>();
     private final int mapping;
     private final Optional<PageCache> cache;
@@ -368,12 +368,17 @@ final class LevelState {
       this.last = last;
     }
 
+    /** Continues the numbers of the accounts tree that has this stored root. */
+    public static Writing ofAccountsAfter(StateNode root) {
+      return new Writing(ACCOUNTS, recordNumberOf(root), Optional.empty());
+    }
+
     /**
      * Encodes a state tree node and its new descendants, and returns a reference to the node's
      * record. An empty or already stored node is returned unchanged. So is a folded node, which
      * stays inside its parent's record.
      */
-    StateNode encodeSubtree(StateNode node, int depth) {
+    public StateNode encodeSubtree(StateNode node, int depth) {
       if (node instanceof Branch branch) {
         return addRecord(buildPage(branch, depth));
       }
@@ -409,7 +414,7 @@ final class LevelState {
     }
 
     /** Returns the records that were encoded since the last call. */
-    List<Page> takePages() {
+    public List<Page> takePages() {
       List<Page> taken = List.copyOf(added);
       added.clear();
       return taken;

@@ -21,7 +21,7 @@ import org.iq80.leveldb.WriteBatch;
  * @param lastPage the highest page number that was ever in a file. Later pages wait in LevelDB.
  * @param files in the order of their pages' numbers
  */
-record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
+public record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
   static final PageList EMPTY = new PageList(0, 0, new Sweep(0, 0), List.of());
 
   private static final int FILE_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
@@ -32,7 +32,7 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
    * @param limit the root's number in the oldest state that it kept, apart from the pinned states
    * @param live the number of pages that were in use
    */
-  record Sweep(long limit, long live) {}
+  public record Sweep(long limit, long live) {}
 
   /**
    * One listed file.
@@ -42,7 +42,7 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
    * @param checksum combines the checksums of all its tables, and so reveals a file of another
    *     store
    */
-  record PageFile(long id, long last, int length, int checksum) {
+  public record PageFile(long id, long last, int length, int checksum) {
     static final String SUFFIX = ".pages";
 
     static PageFile empty(long id) {
@@ -67,7 +67,7 @@ record PageList(long lastId, long lastPage, Sweep sweep, List<PageFile> files) {
     }
   }
 
-  PageList {
+  public PageList {
     files = List.copyOf(files);
   }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.CheckedRecords;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -16,17 +17,25 @@ import org.alphadelta.storage.leveldb.LevelFiles;
  * does not depend on the size of the store.
  */
 public final class RecordAudit {
+  private final BiConsumer<byte[], byte[]> onRecord;
   private byte[] previous = new byte[0];
   private Optional<LevelFiles.Damage> damage = Optional.empty();
 
   /** The sum of a digest of each record, minus the same sum over the witnesses. */
   private long unwitnessed;
 
-  private RecordAudit() {}
+  private RecordAudit(BiConsumer<byte[], byte[]> onRecord) {
+    this.onRecord = onRecord;
+  }
 
   /** Verifies LevelDB's files and, if they are intact, the records in them. */
   public static LevelFiles.Report check(Path directory) {
-    RecordAudit audit = new RecordAudit();
+    return check(directory, (key, content) -> {});
+  }
+
+  /** Like {@link #check(Path)}, and passes on each record's key and content, in key order. */
+  public static LevelFiles.Report check(Path directory, BiConsumer<byte[], byte[]> onRecord) {
+    RecordAudit audit = new RecordAudit(onRecord);
     LevelFiles.Report files = LevelFiles.checkBlocks(directory, audit::onEntry);
     return files.damages().isEmpty()
         ? new LevelFiles.Report(audit.damages(directory), files.torn())
@@ -58,7 +67,7 @@ public final class RecordAudit {
       unwitnessed -= digest(key, stored);
       return;
     }
-    CheckedRecords.verifyAndStripChecksum(file, key, stored);
+    onRecord.accept(key, CheckedRecords.verifyAndStripChecksum(file, key, stored));
     if (BlockKeys.hasChecksumCopy(key)) {
       unwitnessed += digest(BlockKeys.checksumCopy(key), CheckedRecords.checksumIn(stored));
     }

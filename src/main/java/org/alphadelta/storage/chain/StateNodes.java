@@ -24,7 +24,7 @@ import org.alphadelta.protocol.ledger.tree.StateTree;
  * nodes, small leaves, or references to other records. A reference consists of an 8-byte record
  * number and a hash.
  */
-final class StateNodes {
+public final class StateNodes {
   /**
    * The tag of a leaf that is stored as its own record. It is followed by the key length (2 bytes),
    * the key and the value.
@@ -65,12 +65,12 @@ final class StateNodes {
   static final int REFERENCE = Long.BYTES + Hash.LENGTH;
 
   /** An encoded record with its number. Nobody may change the array. */
-  record Page(long number, byte[] bytes) {}
+  public record Page(long number, byte[] bytes) {}
 
   private StateNodes() {}
 
   /** Returns the root of the accounts tree from the output of {@link #encodeRoots}. */
-  static StateNode decodeAccountsRoot(byte[] roots) {
+  public static StateNode decodeAccountsRoot(byte[] roots) {
     return readReference(ByteBuffer.wrap(roots));
   }
 

@@ -6,16 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.storage.chain.PageList.PageFile;
-import org.alphadelta.storage.chain.index.BlockIndexes;
-import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.segments.SegmentFile;
 import org.alphadelta.storage.chain.segments.Segments;
 import org.alphadelta.storage.disk.ClosedFile;
@@ -59,27 +55,6 @@ public record StoreFiles(Path directory) {
     return FileStatus.exists(directory.resolve(UNFINISHED));
   }
 
-  /**
-   * Returns whether a release before 0.4.0 wrote this store, and 0.4.0 has not finished converting
-   * it. The home's format does not tell, because 0.4.0 raises that first. It changes no file.
-   */
-  boolean isUnconverted() {
-    // Only a converted store has indexes. That spares most commands the reading of LevelDB's logs.
-    if (isUnfinished() || FileStatus.exists(directory.resolve(BlockIndexes.HASHES))) {
-      return false;
-    }
-    try {
-      Set<Bytes> present =
-          StoredBlocks.readValues(
-                  directory, List.of(BlockKeys.HEAD, BlockKeys.SEGMENTS, BlockKeys.CONVERTING))
-              .keySet();
-      return present.equals(Set.of(Bytes.of(BlockKeys.HEAD)))
-          || present.contains(Bytes.of(BlockKeys.CONVERTING));
-    } catch (StoreDamage | DiskFailure unreadable) {
-      return false; // The checks of the home report it.
-    }
-  }
-
   /** Returns a hash that tells a store's file from all others, if that takes little reading. */
   public static Optional<Hash> readDigest(Path file) {
     return file.toString().endsWith(PageFile.SUFFIX)
@@ -119,9 +94,14 @@ public record StoreFiles(Path directory) {
     List<LevelFiles.Damage> damages =
         Stream.concat(
                 asDamages(StoredSegments.audit(directory, isVouchedFor.negate())).stream(),
-                StoredPages.audit(this, isVouchedFor).stream())
+                auditPageFiles(isVouchedFor).stream())
             .toList();
     return damages.isEmpty() ? asDamages(new IndexFiles(directory).audit()) : damages;
+  }
+
+  /** Like {@link #auditFilesOutsideLevelDb}, for the accounts alone. */
+  public List<LevelFiles.Damage> auditPageFiles(Predicate<Path> isVouchedFor) {
+    return StoredPages.audit(this, isVouchedFor);
   }
 
   private static List<LevelFiles.Damage> asDamages(List<StoreDamage> found) {
@@ -189,9 +169,16 @@ public record StoreFiles(Path directory) {
     }
   }
 
-  private List<StoreDamage> findPageDamage() {
+  /** Throws {@link StoreDamage} if the accounts of a closed store have lost a write. */
+  public void requireOpenablePages() {
     try (StoredPages pages = new StoredPages(this)) {
       pages.requireOpenable();
+    }
+  }
+
+  private List<StoreDamage> findPageDamage() {
+    try {
+      requireOpenablePages();
       return List.of();
     } catch (StoreDamage damage) {
       return List.of(damage);

@@ -197,7 +197,7 @@ public record StoredBlocks(SortedMap<Long, CommittedBlock> blocks) {
     return readValues(directory, List.of(key)).values().stream().findFirst();
   }
 
-  static Map<Bytes, byte[]> readValues(Path directory, List<byte[]> keys) {
+  public static Map<Bytes, byte[]> readValues(Path directory, List<byte[]> keys) {
     Map<Bytes, byte[]> values =
         new HashMap<>(LevelEntries.readValues(directory, LevelLog.Content.OF_PEERS, keys));
     values.replaceAll(

@@ -32,7 +32,7 @@ import org.alphadelta.storage.leveldb.LevelLog;
  * store as it was when this object was made. Every method throws {@link StoreDamage} for the damage
  * that it meets.
  */
-final class StoredPages implements AutoCloseable {
+public final class StoredPages implements AutoCloseable {
   private final StoreFiles store;
   private final Function<byte[], Optional<byte[]>> records;
   private final PageList list;
@@ -46,7 +46,7 @@ final class StoredPages implements AutoCloseable {
   }
 
   /** Returns a reader of the checked records in a LevelDB's files. */
-  private static Function<byte[], Optional<byte[]>> recordReader(Path directory) {
+  public static Function<byte[], Optional<byte[]>> recordReader(Path directory) {
     Function<byte[], Optional<byte[]>> stored =
         LevelEntries.reader(directory, LevelLog.Content.OF_PEERS);
     return key ->
@@ -87,7 +87,7 @@ final class StoredPages implements AutoCloseable {
   }
 
   /** Decodes a page that must exist, and verifies its hash. */
-  static StateNode decode(Path place, Stored node, Optional<byte[]> page) {
+  public static StateNode decode(Path place, Stored node, Optional<byte[]> page) {
     try {
       return StateNodes.decode(
           page.orElseThrow(() -> missingPageError(place, node.number())), node);

@@ -23,7 +23,7 @@
  * </ol>
  *
  * <p>Opening a store writes to it. So commands read its files through {@code StoredBlocks}, and
- * check or copy them through {@code StoreFiles}.
+ * check or copy them through {@code StoreFiles}. This package knows only the newest format.
  */
 @NullMarked
 package org.alphadelta.storage.chain;

@@ -28,10 +28,7 @@ public record FormatFile(HomeLayout home) {
   /** The format that this build writes in a signer's directory. */
   public static final int SIGNER = 7;
 
-  /**
-   * A directory keeps its number until its node or signer starts. Only the block stores of such
-   * formats are unreadable, and {@code HomeView} refuses those.
-   */
+  /** The package {@code conversion} has the steps from this format on. */
   private static final int OLDEST = 3;
 
   private static final int MAX_BYTES = 4096;

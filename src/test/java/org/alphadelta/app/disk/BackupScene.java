@@ -126,7 +126,7 @@ public abstract class BackupScene {
               to,
               Files.createTempDirectory(directory, "plan"),
               now)
-          .run();
+          .run(line -> {});
       return true;
     } catch (Killed killed) {
       return false;

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.TestFiles;
 import org.alphadelta.cli.Cli;
@@ -19,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * An operator uses this version on a machine of a cluster of 0.4.0. {@link ReleasedHomeIT}
@@ -28,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NotInMainnetBuild
 class DatabaseClusterHomeTest {
   private static final Path PACKED = Path.of("src/test/resources/released-homes/0.4.0.txt");
+  private static final Pattern HOME = Pattern.compile("(?<=--home )\\S+|(?<=--from )node\\d");
 
   private final CommandTree adn = new CommandTree();
   @TempDir private Path old;
@@ -44,7 +49,7 @@ class DatabaseClusterHomeTest {
     Files.createDirectory(old.resolve("follower"));
     Map<String, Hash> before = TestFiles.contents(old);
 
-    for (String example : UnconvertedHomeTest.listExamplesWithHome(adn, old)) {
+    for (String example : listExamplesWithHome(adn, old)) {
       assertThat(adn.type(example).exitCode())
           .as(example)
           .isIn(ExitCode.WRONG_BUILD, ExitCode.USAGE);
@@ -82,6 +87,20 @@ class DatabaseClusterHomeTest {
     Cli.Outcome check = adn.type("adn start --check --home " + old);
     assertThat(check.exitCode()).as(check.err()).isZero();
     assertThat(check.err()).isEmpty();
+  }
+
+  private static List<String> listExamplesWithHome(CommandTree adn, Path home) {
+    return adn.leaves()
+        .flatMap(DatabaseClusterHomeTest::confirmedExamples)
+        .filter(HOME.asPredicate())
+        .map(example -> HOME.matcher(example).replaceAll(home.toString()))
+        .toList();
+  }
+
+  private static Stream<String> confirmedExamples(CommandSpec command) {
+    boolean asks = command.optionsMap().containsKey("--yes");
+    return CommandTree.examples(command).stream()
+        .map(line -> asks && !line.contains("--yes") ? line + " --yes" : line);
   }
 
   private void assertRefused(String line) {

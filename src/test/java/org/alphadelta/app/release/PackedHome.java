@@ -1,40 +1,34 @@
 package org.alphadelta.app.release;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.StringJoiner;
-import java.util.TreeSet;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
-import org.alphadelta.app.HomeTree;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.storage.disk.FileDisk;
 
-/** A home as text. Each paragraph has a file's path, and then its content in gzip and Base64. */
+/**
+ * Recorded files as text. Each paragraph has a file's path, and then its content in gzip and
+ * Base64, or {@code =} and the path of an earlier file with the same content.
+ */
 public final class PackedHome {
-  private static final Base64.Encoder LINES = Base64.getMimeEncoder(140, new byte[] {'\n'});
+  private static final Path RELEASES = Path.of("src/test/resources/releases");
 
   private PackedHome() {}
 
-  /** Leaves out the locks and LevelDB's diagnostic logs. */
-  static String pack(Path home) throws IOException {
-    StringJoiner text = new StringJoiner("\n\n", "", "\n");
-    for (String name : new TreeSet<>(HomeTree.of(home).files().keySet())) {
-      if (Files.isRegularFile(home.resolve(name)) && !name.matches(".*/(LOCK|LOG|LOG\\.old)")) {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream out = new GZIPOutputStream(packed)) {
-          Files.copy(home.resolve(name), out);
-        }
-        text.add(name + "\n" + LINES.encodeToString(packed.toByteArray()));
-      }
-    }
-    return text.toString();
+  /** Unpacks what {@code .ci/record_release.py} has recorded under this name. */
+  public static void unpackRelease(String name, Path directory) throws IOException {
+    unpack(Files.readString(RELEASES.resolve(name + ".txt")), directory);
+  }
+
+  /** Returns the names of all such recordings. */
+  public static List<String> listReleases() {
+    return new FileDisk().list(RELEASES).stream().map(file -> file.replace(".txt", "")).toList();
   }
 
   public static void unpack(String text, Path home) throws IOException {
@@ -42,6 +36,11 @@ public final class PackedHome {
       String[] parts = paragraph.split("\n", 2);
       Path file = home.resolve(parts[0]);
       SyncedFiles.createPrivateDirectory(file.getParent());
+      if (parts[1].startsWith("=")) {
+        Path same = home.resolve(parts[1].substring(1).strip());
+        HomeFiles.createFile(file, Files.readAllBytes(same), true);
+        continue;
+      }
       byte[] packed = Base64.getMimeDecoder().decode(parts[1]);
       try (InputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
         HomeFiles.createFile(file, in.readAllBytes(), true);

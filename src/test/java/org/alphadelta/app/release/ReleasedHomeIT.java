@@ -19,22 +19,20 @@ import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Opens, verifies and continues the homes that the previous release has written or converted. A
- * failure means that a change has broken a stable format (docs/reference/formats.md). Repair the
- * code then, and never the home of a published release.
+ * Opens, verifies and continues further homes, beside those of {@link ReleaseFixturesIT}. A failure
+ * means that a change has broken a stable format (docs/reference/formats.md). Repair the code then,
+ * and never the home of a published release.
  *
  * <p>Each home belongs to the only validator of a devnet, whose keys protect nothing. It has paid
- * on both chains, before and after an upgrade. {@code -Dadn.release=VERSION} records a new home.
- * The converted home has the journal, the signing state and the blocks of an earlier release.
- * Another ran as a cluster on PostgreSQL, was killed and stopped there, and has left it with {@code
- * adn cluster leave}.
+ * on both chains, before and after an upgrade. The converted home has the journal, the signing
+ * state and the blocks of an earlier release. Another ran as a cluster on PostgreSQL, was killed
+ * and stopped there, and has left it with {@code adn cluster leave}.
  */
 @NotInMainnetBuild
 class ReleasedHomeIT {
@@ -42,27 +40,6 @@ class ReleasedHomeIT {
 
   private static final List<String> CHAINS = List.of("alpha", "delta");
   private static final Address PAYEE = new Address(SoleValidator.NETWORK, Actors.v(2));
-
-  @BeforeAll
-  static void recordIfAsked(@TempDir Path directory) throws IOException {
-    String release = System.getProperty("adn.release", "");
-    if (release.isEmpty()) {
-      return;
-    }
-    try (SoleValidator sole = SoleValidator.inheriting(directory, SoleValidator.NETWORK)) {
-      sole.indexAccounts();
-      sole.start();
-      sole.startDelta();
-      pay(sole, 100);
-      sole.runTo(sole.approve().path("activation_height").asLong());
-      sole.until("/devnet/delta/block/1?generation=1", block -> block.status() == 200);
-      sole.stop();
-      sole.start(); // LevelDB moves its logs into tables, so the home has both.
-      pay(sole, 20);
-      sole.stop();
-      Files.writeString(HOMES.resolve(release + ".txt"), PackedHome.pack(sole.home()));
-    }
-  }
 
   static List<String> releases() {
     return new FileDisk().list(HOMES);

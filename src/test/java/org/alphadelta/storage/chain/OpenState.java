@@ -2,11 +2,15 @@ package org.alphadelta.storage.chain;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.CheckedRecords;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileTree;
 
 /** The states in a block store's directory, without its blocks. */
 public final class OpenState implements AutoCloseable {
@@ -34,6 +38,36 @@ public final class OpenState implements AutoCloseable {
     try (OpenState state = new OpenState(directory, Retention.STANDARD)) {
       state.collect();
       return state.numbers();
+    }
+  }
+
+  /** Puts a closed store's pages up to a height where releases 0.2.0 and 0.3.0 had them. */
+  public static void makePagesOld(Path directory, long saved) {
+    Path folder = new StoreFiles(directory).pages();
+    Map<Long, byte[]> kept = new TreeMap<>();
+    try (OpenState state = new OpenState(directory, Retention.STANDARD)) {
+      long root = LevelState.recordNumberOf(state.level.readTrees(saved).getFirst().root());
+      List<Long> numbers = state.numbers();
+      numbers.stream()
+          .filter(number -> number <= root)
+          .forEach(number -> kept.put(number, state.pages.get(number).orElseThrow()));
+      byte[] head = state.database.get(BlockKeys.HEAD).orElseThrow();
+      state.database.commit(
+          batch -> {
+            numbers.forEach(number -> batch.delete(AccountPages.levelDbPageKey(number)));
+            return batch
+                .delete(BlockKeys.PAGE_FILES)
+                .delete(BlockKeys.GROWN_PAGE_FILE)
+                .put(BlockKeys.HEAD, head);
+          });
+    }
+    new FileTree(new FileDisk(), folder).delete();
+    try (CheckedRecords old = CheckedRecords.open(folder, damage -> {})) {
+      old.commit(
+          batch -> {
+            kept.forEach((number, page) -> batch.put(AccountPages.levelDbPageKey(number), page));
+            return batch;
+          });
     }
   }
 

@@ -113,6 +113,17 @@ class PageRecoveryTest {
     }
   }
 
+  /** The roots in a backup of 0.3.0 name pages that must be made again. */
+  @Test
+  void theNumbersOfPagesNeverChange() {
+    pay(40);
+    try (LevelBlockStore store = open(Retention.STANDARD)) {
+      grow(store, 20, 1);
+      grow(store, 40, 10);
+      assertThat(LevelState.recordNumberOf(store.state().trees().getFirst().root())).isEqualTo(96);
+    }
+  }
+
   @Test
   void aReleasedOrClosedStoreHoldsNoCachedAccounts() {
     pay(2);

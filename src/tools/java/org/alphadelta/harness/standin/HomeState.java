@@ -22,6 +22,7 @@ import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.StoreFiles;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
+import org.alphadelta.storage.conversion.AnyStore;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeVolumes;
@@ -95,7 +96,7 @@ public final class HomeState implements AutoCloseable {
   private void openStoreCopy(ChainKind kind, Path blocks) throws IOException {
     room.requireCanContinue();
     Path copy = Files.createDirectories(scratch.resolve(kind.label()));
-    new StoreFiles(blocks).copyWithHardLinksTo(copy);
+    new AnyStore(new StoreFiles(blocks)).copyForOpening(copy);
     // The estimate reads the files, which the open store may compact.
     estimatedAccounts += AccountEstimate.of(copy);
     stores.put(kind, LevelBlockStore.open(copy));

@@ -13,7 +13,7 @@ import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.JournalScan;
 import org.alphadelta.journal.inspect.read.StoredJournalAnchor;
 import org.alphadelta.storage.chain.HomeView;
-import org.alphadelta.storage.chain.StoreFiles;
+import org.alphadelta.storage.conversion.AnyStore;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileTree;
@@ -78,9 +78,7 @@ public final class FileCheck {
     SigningCheck.runWithoutConsensusLogs(home, files.genesis, files.found);
     files.view.databases().stream()
         .forEach(store -> LevelFiles.checkTables(store).damages().forEach(files::reportDamage));
-    files
-        .view
-        .stores()
+    AnyStore.listIn(home)
         .forEach(
             store -> store.auditFilesOutsideLevelDb(file -> false).forEach(files::reportDamage));
     files.checkGenesisAndParameterFiles();
@@ -145,8 +143,8 @@ public final class FileCheck {
    * Checks every chain's block store and consensus log, the signing states, the attestations and
    * the certificates.
    */
-  public void checkStoresAndSigningFiles(Function<StoreFiles, LevelFiles.Report> look) {
-    for (StoreFiles store : view.stores()) {
+  public void checkStoresAndSigningFiles(Function<AnyStore, LevelFiles.Report> look) {
+    for (AnyStore store : AnyStore.listIn(home)) {
       LevelFiles.Report files = look.apply(store);
       files.damages().forEach(this::reportDamage);
       torn.addAll(files.torn());

@@ -13,14 +13,14 @@ import org.alphadelta.protocol.ledger.transaction.TransactionLocation;
  *
  * @param position the height times 65,536, plus 0 for the block itself or 1 + a transaction's index
  */
-record IndexEntry(Bytes key, long position) implements Comparable<IndexEntry> {
+public record IndexEntry(Bytes key, long position) implements Comparable<IndexEntry> {
   static final int BYTES = Hash.LENGTH + Long.BYTES;
 
   static IndexEntry ofBlock(Bytes key, long height) {
     return new IndexEntry(key, height << Short.SIZE);
   }
 
-  static IndexEntry ofTransaction(Bytes id, TransactionLocation at) {
+  public static IndexEntry ofTransaction(Bytes id, TransactionLocation at) {
     return new IndexEntry(id, (at.height() << Short.SIZE) + 1 + at.index());
   }
 

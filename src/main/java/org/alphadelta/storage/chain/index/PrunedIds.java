@@ -3,6 +3,7 @@ package org.alphadelta.storage.chain.index;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -43,6 +44,35 @@ public final class PrunedIds {
     this.path = store.resolve(FOLDER);
     this.folder = new RunFolder(disk, path, found);
     this.remembered = remembered;
+  }
+
+  /**
+   * Durably replaces the ids of a closed store.
+   *
+   * @param ids in the order of their heights, which end at {@code pruned} at the latest
+   */
+  public static void importIds(
+      Disk disk, Path store, Hash genesis, long pruned, Iterator<IndexEntry> ids) {
+    PrunedIds target = new PrunedIds(disk, store, REMEMBERED, damage -> {});
+    try {
+      target.resetAtHeight(genesis, 0);
+      NavigableSet<IndexEntry> entries = new TreeSet<>();
+      long first = 1;
+      long last = 0;
+      while (ids.hasNext()) {
+        IndexEntry next = ids.next();
+        if (entries.size() >= BlockIndexes.RUN_WEIGHT && next.height() > last) {
+          target.saveAndMerge(new IndexRun.Heights(first, last), genesis, entries);
+          entries.clear();
+          first = last + 1;
+        }
+        entries.add(next);
+        last = next.height();
+      }
+      target.saveAndMerge(new IndexRun.Heights(first, pruned), genesis, entries);
+    } finally {
+      target.close();
+    }
   }
 
   /** Loads the runs, changes no file, and returns the heights whose ids are lost. */

@@ -51,14 +51,11 @@ public final class BlockKeys {
    */
   public static final byte[] DROPPED = {'m', 'd'};
 
-  /** The key of the {@code Segments.End}. An unconverted store has none. */
+  /** The key of the {@code Segments.End}. */
   public static final byte[] SEGMENTS = {'m', 'l'};
 
   /** The key of the {@code CertificateWindow}. */
   public static final byte[] WINDOW = {'m', 'w'};
-
-  /** The key of an empty record, with which 0.4.0 marks a conversion that it has not finished. */
-  public static final byte[] CONVERTING = {'m', 'v'};
 
   /** The key of the height above which new accounts have been noted. */
   public static final byte[] INDEXABLE = {'m', 'n'};

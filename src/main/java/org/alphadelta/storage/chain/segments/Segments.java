@@ -319,9 +319,9 @@ public final class Segments implements AutoCloseable {
     }
   }
 
-  /** Throws {@link StoreDamage} if there is a segment, although LevelDB knows of none. */
-  public void requireNoFiles() {
-    if (!listFirstHeights().isEmpty()) {
+  /** Throws {@link StoreDamage} if a segment begins above the last block that LevelDB knows of. */
+  public void requireNoneAbove(long height) {
+    if (listFirstHeights().stream().anyMatch(first -> first > height)) {
       throw SegmentFile.damageError(
           folder, 0, "the LevelDB of these blocks is missing or out of date");
     }

@@ -401,6 +401,32 @@ class BlockIndexesTest {
   }
 
   @Test
+  void importsMoreIdsThanOneRunTakes() {
+    int count = BlockIndexes.RUN_WEIGHT + 100;
+    Hash genesis = Hash.of(chain.record(BlockKeys.ORIGIN).orElseThrow());
+    List<IndexEntry> ids =
+        LongStream.range(0, count)
+            .mapToObj(
+                slot ->
+                    IndexEntry.ofTransaction(
+                        Bytes.of(Arrays.copyOf(BlockKeys.encodeNumber(slot), Hash.LENGTH)),
+                        new TransactionLocation(1 + slot / 7, 0)))
+            .toList();
+    PrunedIds.importIds(disk, STORE, genesis, count, ids.iterator());
+    PrunedIds.importIds(disk, STORE, genesis, count, ids.iterator());
+    chain.pruned = count;
+    chain.height = count;
+    restart(disk.afterPowerLoss(new Random(1)));
+    for (long slot = count - 200; slot < count; slot++) {
+      assertThat(
+              indexes.findTransaction(
+                  Hash.of(Arrays.copyOf(BlockKeys.encodeNumber(slot), Hash.LENGTH))))
+          .contains(new TransactionLocation(1 + slot / 7, 0));
+    }
+    assertThat(indexes.findTransaction(UNKNOWN)).isEmpty();
+  }
+
+  @Test
   @Tag("campaign")
   void aPowerCutAtAnyStepLosesNothing() throws IOException {
     Faults.everywhere(
