@@ -27,10 +27,12 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.node.api.json.RequestApi.ProposalRequestJson;
 import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.node.api.json.RequestApi.SenderJson;
 import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
 import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
 import org.alphadelta.node.api.routes.JournalPage;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.api.routes.NodeClient;
 import org.alphadelta.node.api.routes.NodeResponses;
 import org.alphadelta.node.root.NodePort;
@@ -102,14 +104,22 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
                     signAndSubmit(new Payload.WithdrawProposal(withdrawal.id()), deadline)),
             change(
                 Scope.PAY,
-                post(
-                        "transfer",
-                        "/transfers",
-                        "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
-                        SMALL)
+                LeftBehind.withAfterSplitQuery(
+                        post(
+                            "transfer",
+                            "/transfers",
+                            "Transfer credits, with an order that is idempotent or names from, sequence, max_fee and genesis_hash",
+                            SMALL))
                     .withRequestType(TransferRequestJson.class),
                 payments::parseOrder,
                 payments::pay),
+            readOnly(
+                HttpOperation.get(
+                        "/v1/admin/transfers/sender",
+                        "Get the key that pays, and whether an idempotent order must name it",
+                        payments::serveSender)
+                    .withQuery("key_since", "The generation before which the order did not exist.")
+                    .withOperationId("getSender", SenderJson.class)),
             change(
                 Scope.GOVERN,
                 post(

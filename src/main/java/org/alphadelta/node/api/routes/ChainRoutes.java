@@ -23,6 +23,7 @@ import org.alphadelta.node.api.json.ChainApi.CommitteeAtJson;
 import org.alphadelta.node.api.json.ChainApi.CommitteeJson;
 import org.alphadelta.node.api.json.ChainApi.HeadJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionJson;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.node.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.node.api.json.Json;
@@ -37,6 +38,7 @@ import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.protocol.ledger.IndexUnavailable;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
+import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
@@ -95,18 +97,20 @@ public record ChainRoutes(NodeClient client) {
                 this::serveAvailableAccount)
             .withOperationId("getAvailableAccount", AvailableJson.class)
             .withGenerationQuery(),
-        HttpOperation.post(
-                "/{network}/transaction/broadcast",
-                "Submit a signed transaction to the mempool",
-                new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-                this::broadcast)
+        LeftBehind.withAfterSplitQuery(
+                HttpOperation.post(
+                    "/{network}/transaction/broadcast",
+                    "Submit a signed transaction to the mempool",
+                    new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                    this::broadcast))
             .withOperationId("broadcastTransaction", AcceptedJson.class)
             .withRequestType(BroadcastRequestJson.class),
-        HttpOperation.post(
-                "/{network}/transaction/batch",
-                "Submit up to 100 signed transactions, and get a result for each",
-                new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
-                call -> new BatchSubmission(client).handle(call))
+        LeftBehind.withAfterSplitQuery(
+                HttpOperation.post(
+                    "/{network}/transaction/batch",
+                    "Submit up to 100 signed transactions, and get a result for each",
+                    new HttpOperation.Body(List.of(BINARY, Answer.JSON), BROADCAST_BYTES),
+                    call -> new BatchSubmission(client).handle(call)))
             .withOperationId("broadcastBatch", BatchJson.class)
             .withRequestType(BatchRequestJson.class));
   }
@@ -225,9 +229,9 @@ public record ChainRoutes(NodeClient client) {
     Hash id = call.pathHash("id");
     boolean withProof = call.queryFlag("proof");
     try {
-      Optional<Answer> found = findInChain(client.requireChain(call), id, withProof);
-      if (found.isPresent()) {
-        return found.get();
+      Optional<TransactionStatusJson> found = findInChain(client.requireChain(call), id, withProof);
+      if (found.filter(status -> status.status() != TransactionStatus.AFTER_SPLIT).isPresent()) {
+        return toAnswer(found.get());
       }
     } catch (IndexUnavailable unknown) {
       // The mempool or another chain may know it. If not, the second lookup fails likewise.
@@ -237,22 +241,36 @@ public record ChainRoutes(NodeClient client) {
             .await(client.node().findTransactionFate(call.chain(), id))
             .flatMap(this::toMempoolStatus);
     return unconfirmed
-        .filter(status -> status.dropped().isEmpty())
-        .map(Answer::ok)
+        .filter(status -> status.dropped().isEmpty() && !isAfterSplit(status))
         .or(() -> findInAnyChain(call, id, withProof))
-        .or(() -> unconfirmed.map(Answer::ok))
+        .or(() -> unconfirmed)
+        .map(
+            status ->
+                status.status() == TransactionStatus.AFTER_SPLIT
+                    ? status.withSuccessor(unconfirmed.flatMap(TransactionStatusJson::successor))
+                    : status)
+        .map(ChainRoutes::toAnswer)
         .orElseThrow(() -> unknownTransaction(id));
   }
 
-  private Optional<Answer> findInAnyChain(Call call, Hash id, boolean withProof) {
+  private static boolean isAfterSplit(TransactionStatusJson pending) {
+    return pending.transaction().flatMap(TransactionJson::afterSplit).isPresent();
+  }
+
+  private static Answer toAnswer(TransactionStatusJson status) {
+    return status.index().isPresent() ? Answer.immutable(status) : Answer.ok(status);
+  }
+
+  private Optional<TransactionStatusJson> findInAnyChain(Call call, Hash id, boolean withProof) {
     return IndexUnavailable.firstFoundOrRethrow(
         client.viewsNewestFirst(call).map(view -> () -> findInChain(view, id, withProof)));
   }
 
-  private static Optional<Answer> findInChain(LedgerView view, Hash id, boolean withProof) {
+  private static Optional<TransactionStatusJson> findInChain(
+      LedgerView view, Hash id, boolean withProof) {
     return view.heightOf(id)
         .filter(height -> height <= view.height())
-        .map(height -> readInclusionResponse(view, height, id, withProof));
+        .map(height -> readInclusion(view, height, id, withProof));
   }
 
   private Optional<TransactionStatusJson> toMempoolStatus(TransactionFate fate) {
@@ -264,6 +282,10 @@ public record ChainRoutes(NodeClient client) {
                   .withAfterSplit(client.isTransactionAfterSplit(pending.transaction())));
       case TransactionFate.Dropped dropped ->
           Optional.of(TransactionStatusJson.dropped(dropped.reason()));
+      case TransactionFate.SignedAgain again ->
+          Optional.of(
+              TransactionStatusJson.dropped(DropReasons.SIGNED_AGAIN)
+                  .withSuccessor(Optional.of(again.successor())));
       case TransactionFate.Included included -> Optional.empty();
     };
   }
@@ -279,7 +301,7 @@ public record ChainRoutes(NodeClient client) {
         .toException();
   }
 
-  private static Answer readInclusionResponse(
+  private static TransactionStatusJson readInclusion(
       LedgerView view, long height, Hash id, boolean withProof) {
     boolean afterSplit = view.isAfterSplit(height);
     Optional<CommittedBlock> committed = view.block(height);
@@ -292,8 +314,7 @@ public record ChainRoutes(NodeClient client) {
         committed
             .filter(one -> withProof)
             .map(one -> InclusionProofJson.of(one).apply(status.index().orElseThrow()));
-    TransactionStatusJson json = status.withChainAndProof(view.chain(), proof);
-    return committed.isPresent() ? Answer.immutable(json) : Answer.ok(json);
+    return status.withChainAndProof(view.chain(), proof);
   }
 
   private static TransactionStatusJson includedStatus(Block block, Hash id) {
@@ -307,7 +328,7 @@ public record ChainRoutes(NodeClient client) {
   }
 
   private Answer serveAvailableAccount(Call call) {
-    LedgerView view = client.requireChain(call);
+    LedgerView view = client.requireState(call, call.chain());
     PublicKey owner = Call.parseKey("address", view.chain().network(), call.pathParam("address"));
     Account stored = view.state().account(owner);
     Account after =
@@ -327,6 +348,11 @@ public record ChainRoutes(NodeClient client) {
       throw e;
     }
     client.requireNetwork(call);
+    if (LeftBehind.refuses(client.node(), call, transaction)) {
+      metrics.recordRejected(
+          transaction.transaction().chain().kind(), MempoolMetrics.Origin.CLIENT, LeftBehind.CODE);
+      return LeftBehind.paymentProblem().toAnswer();
+    }
     CommandResult result =
         call.turn().submit(1, () -> client.node().broadcast(transaction, call.source()));
     if (result instanceof CommandResult.Refused refused) {
