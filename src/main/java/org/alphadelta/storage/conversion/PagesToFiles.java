@@ -43,6 +43,11 @@ final class PagesToFiles extends StoreStep {
   public void check(Progress progress) {
     OtherPrograms.requireClosed(store.pages());
     Runnable counter = progress.createCounter("verifying account pages");
+    // Reading skips damaged records, so a store could pass for empty and lose all its pages.
+    // The next step makes the same check, if it is due.
+    if (!new BlocksToSegments(store).isDue()) {
+      RecordAudit.check(folder(), (key, content) -> counter.run()).requireUndamaged();
+    }
     RecordAudit.check(store.pages(), (key, content) -> counter.run()).requireUndamaged();
     new OldPages(store).requireComplete();
   }

@@ -9,8 +9,8 @@ interface Step {
   Path folder();
 
   /**
-   * Returns whether the files show that this step has work left. It must be quick, and throws
-   * {@code StoreDamage} if it cannot tell.
+   * Returns whether the files show that this step has work left. It must be quick, so it may miss
+   * damage that {@link #check} finds.
    */
   boolean isDue();
 

@@ -165,7 +165,7 @@ class ConversionTest {
   }
 
   @Test
-  void changesNothingIfItCannotTellWhichStepsAreDue() throws IOException {
+  void deletesNoPageOfAStoreThatDamageMakesLookEmpty() throws IOException {
     writeOldHome(Origin.WHOLE);
     TestFiles.flipBit(blocks().resolve("CURRENT"), 3);
     assertRefused(Long.MAX_VALUE, error -> assertThat(error).isInstanceOf(StoreDamage.class));
