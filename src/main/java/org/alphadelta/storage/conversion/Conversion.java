@@ -3,6 +3,7 @@ package org.alphadelta.storage.conversion;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -132,15 +133,19 @@ public final class Conversion {
   /** The old files may be linked elsewhere, so their space does not count as freed. */
   private void requireRoom(List<Step> due, Consumer<String> progress) {
     Map<Object, Long> needed = new HashMap<>();
+    List<Step> writing = new ArrayList<>();
     for (Step step : due) {
       long bytes = step.measureBytesToWrite(createProgress(step, progress));
-      needed.merge(Volumes.volumeId(step.folder()), bytes, Long::sum);
+      if (bytes > 0) {
+        needed.merge(Volumes.volumeId(step.folder()), bytes, Long::sum);
+        writing.add(step);
+      }
     }
-    for (Step step : due) {
+    for (Step step : writing) {
       long bytes = needed.getOrDefault(Volumes.volumeId(step.folder()), 0L);
       long neededMib = Math.ceilDiv(bytes, MIB) + FreeSpaceCheck.SPARE_MIB;
       long freeMib = freeBytes.applyAsLong(step.folder()) / MIB;
-      if (bytes > 0 && freeMib < neededMib) {
+      if (freeMib < neededMib) {
         throw new OperatorError(
             ExitCode.NO_ROOM,
             lenientFormat(
