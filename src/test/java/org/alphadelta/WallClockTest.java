@@ -98,6 +98,7 @@ class WallClockTest {
           Map.entry(
               "org.alphadelta.node.chain.pair.ChainPair", "when evidence was found, for people"),
           Map.entry("org.alphadelta.node.chain.ledger.ChainLedger", "the time of a block"),
+          Map.entry("org.alphadelta.node.chain.orders.OrderKeeper", "whether a balance is current"),
           Map.entry("org.alphadelta.node.chain.pair.PairMonitor", "the age of the newest block"),
           Map.entry(
               "org.alphadelta.node.p2p.mesh.OwnEndpoints",

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
@@ -26,8 +25,8 @@ import org.alphadelta.storage.disk.HomeLock;
  * command has told the user its result. The same command, typed again, resumes the noted attempt.
  *
  * <p>A note holds the newest attempt as an unsigned transaction in hexadecimal, which {@code adn tx
- * show} takes too. Its name is a hash of what is paid, its time and its nonce. A command locks its
- * note while it runs, so an equal command at the same time is a payment of its own.
+ * show} takes too. Its name is a hash of what is paid, and its nonce. A command locks its note
+ * while it runs, so an equal command at the same time is a payment of its own.
  */
 public final class AttemptNote implements AutoCloseable {
   private static final String SUFFIX = ".attempt";
@@ -67,8 +66,8 @@ public final class AttemptNote implements AutoCloseable {
   }
 
   /**
-   * Takes over the oldest open attempt of an equal payment that passes a test, and whose command no
-   * longer runs. Only such a note is locked, because a lock makes others pass it by.
+   * Takes over an open attempt of an equal payment that passes a test, and whose command no longer
+   * runs. Only such a note is locked, because a lock makes others pass it by.
    */
   Optional<Transaction> tryResume(Predicate<Transaction> isSamePayment) throws IOException {
     if (folders.isEmpty()) {
@@ -107,7 +106,7 @@ public final class AttemptNote implements AutoCloseable {
 
   private Held createLock(NoteFolders in, Transaction attempt) {
     try {
-      String name = prefix + InstantSource.system().millis() + "-" + nonceOf(attempt).hex();
+      String name = prefix + nonceOf(attempt).hex();
       Path file = in.createFolder().resolve(name + SUFFIX);
       return switch (tryLock(file)) {
         case HomeLock.Taken(HomeLock lock) -> new Held(file, lock);

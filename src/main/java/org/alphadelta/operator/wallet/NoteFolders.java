@@ -39,7 +39,7 @@ public record NoteFolders(Optional<Path> own, Path spare) {
     return Optional.ofNullable(environment.get(variable)).map(Path::of).filter(Path::isAbsolute);
   }
 
-  /** Returns the notes in both folders whose names match a glob, oldest first. */
+  /** Returns the notes in both folders whose names match a glob, sorted by name. */
   List<Path> listNotes(String glob) throws IOException {
     List<Path> notes = new ArrayList<>();
     for (Path folder : Stream.concat(own.stream(), Stream.of(spare)).toList()) {

@@ -120,7 +120,11 @@ class ForeignHomeTest extends RelaunchScene {
     store(chains);
     new ChainPointer(new FileDisk(), home()).pointAt(SOURCE.id());
 
-    assertThat(new Cli().type("account export --home %s", file("old")).exitsWith(0).err())
+    assertThat(
+            new Cli()
+                .type("account export --generation 0 --home %s", file("old"))
+                .exitsWith(0)
+                .err())
         .contains("--height 30");
   }
 
