@@ -56,6 +56,7 @@ class NoTestSwitchTest {
           "LevelEngine",
           "NativeEd25519",
           "NativeLibrary",
+          "NoteFolders",
           "ProcessText",
           "ProgressLine",
           "VersionCommand");

@@ -112,10 +112,6 @@ public sealed interface SignerMessage extends Canonical
       @Field(5) boolean isAutomatic)
       implements SignerMessage {
 
-    public Sign(PublicKey key, Bytes message, Optional<Bytes> context) {
-      this(key, message, context, 0, false);
-    }
-
     public Sign {
       context = context.filter(bytes -> !bytes.isEmpty());
     }

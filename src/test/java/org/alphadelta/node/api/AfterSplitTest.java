@@ -111,6 +111,7 @@ class AfterSplitTest {
   @ValueSource(booleans = {false, true})
   void aSenderLearnsThatItsTransferWillNotCount(boolean isIndexing) {
     SplitView view = serve(new SplitView(ChainKind.ALPHA, false, isIndexing));
+    servers.node.standings.put(ChainKind.ALPHA, ChainStanding.STAYING);
     SignedTransaction signed =
         TestChains.sign(view.head(), Actors.pair(4), TestChains.pay(Actors.v(1), 1));
     servers.node.fates = List.of(new TransactionFate.Pending(signed.id(), signed, 1000));

@@ -40,13 +40,14 @@ final class Requests {
   }
 
   static SignerMessage.Sign sign(Bytes message) {
-    return new SignerMessage.Sign(KEY.publicKey(), message, Optional.empty());
+    return new SignerMessage.Sign(KEY.publicKey(), message, Optional.empty(), 0, false);
   }
 
   static SignerMessage.Sign vote(
       ChainId chain, KeyPair key, long height, VoteType type, String block) {
     Vote vote = new Vote(type, height, 0, Optional.of(hash(block)), key.publicKey());
-    return new SignerMessage.Sign(key.publicKey(), vote.signingBytes(chain), Optional.empty());
+    return new SignerMessage.Sign(
+        key.publicKey(), vote.signingBytes(chain), Optional.empty(), 0, false);
   }
 
   static SignerMessage.Sign vote(ChainId chain, long height, String block) {
@@ -59,12 +60,14 @@ final class Requests {
 
   static SignerMessage.Sign yes(Hash proposal, Transaction context) {
     Bytes message = transaction(0, new Payload.CastVote(proposal, Ballot.YES)).message();
-    return new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context.canonical()));
+    return new SignerMessage.Sign(
+        KEY.publicKey(), message, Optional.of(context.canonical()), 0, false);
   }
 
   static SignerMessage.Sign attestation(GenesisPairId pair, KeyPair key) {
 
     Attestation attestation = new Attestation(pair, key.publicKey());
-    return new SignerMessage.Sign(key.publicKey(), attestation.signingBytes(), Optional.empty());
+    return new SignerMessage.Sign(
+        key.publicKey(), attestation.signingBytes(), Optional.empty(), 0, false);
   }
 }

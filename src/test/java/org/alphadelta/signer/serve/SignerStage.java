@@ -240,7 +240,7 @@ final class SignerStage implements AutoCloseable {
   }
 
   static Sign request(PublicKey key, Bytes message) {
-    return new Sign(key, message, Optional.empty());
+    return new Sign(key, message, Optional.empty(), 0, false);
   }
 
   static Sign transaction(long sequence, Payload payload) {
@@ -262,7 +262,9 @@ final class SignerStage implements AutoCloseable {
         transaction(sequence, new Payload.CastVote(voted.id(ALPHA, FIRST, 0), Ballot.YES))
             .message(),
         Optional.of(
-            new Transaction(ALPHA, FIRST, 0, new Payload.SubmitProposal(shown)).canonical()));
+            new Transaction(ALPHA, FIRST, 0, new Payload.SubmitProposal(shown)).canonical()),
+        0,
+        false);
   }
 
   /** Reports, for the proposal of {@link #TARGET}, that the node has built this genesis. */

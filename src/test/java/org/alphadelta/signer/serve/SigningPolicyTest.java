@@ -255,7 +255,7 @@ class SigningPolicyTest {
           Bytes message = transaction(0, new Payload.VoteOnChange(id, Ballot.YES)).message();
           Ruling ruling =
               policy.classifyRequest(
-                  new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context)));
+                  new SignerMessage.Sign(KEY.publicKey(), message, Optional.of(context), 0, false));
           return ((Ruling.Attended) ruling).permission().sentence();
         };
     assertThat(shown.apply(change.id(ALPHA, KEY.publicKey(), 3)))
@@ -278,7 +278,7 @@ class SigningPolicyTest {
                   .canonical();
           Ruling ruling =
               policy.classifyRequest(
-                  new SignerMessage.Sign(KEY.publicKey(), yes, Optional.of(context)));
+                  new SignerMessage.Sign(KEY.publicKey(), yes, Optional.of(context), 0, false));
           return ((Ruling.Attended) ruling).permission().sentence();
         };
 

@@ -153,8 +153,12 @@ public final class Cashier {
   void payAfterSplit(String node, ChainKind kind) {
     Address cheat = address(Trader.CHEAT, node);
     String account =
-        "/network/program/%s/mapping/%s/%s"
-            .formatted(Mappings.program(kind), Mappings.ACCOUNT, cheat);
+        "/network/program/%s/mapping/%s/%s?generation=%s"
+            .formatted(
+                Mappings.program(kind),
+                Mappings.ACCOUNT,
+                cheat,
+                run.homes().id(ChainName.of(driver.pairOf(node), kind)).generation());
     driver.retryUntilEffect(
         "a deposit after the split",
         () ->

@@ -223,9 +223,11 @@ public final class Payroll implements AutoCloseable {
   }
 
   private TransferRequestJson toRequest(PaymentOrder order, NodeHome machine) {
-    String account = "/network/" + order.chain() + "/mempool/account/" + order.sender().hex();
     ChainName chain =
         ChainName.of(driver.pairOf(run.scenario().nodeOf(machine.name())), order.chain());
+    String account =
+        "/network/%s/mempool/account/%s?generation=%s"
+            .formatted(order.chain(), order.sender().hex(), run.homes().id(chain).generation());
     return AdminOrders.exact(
         order,
         run.homes().id(chain),

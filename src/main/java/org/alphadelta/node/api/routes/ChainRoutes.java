@@ -228,20 +228,22 @@ public record ChainRoutes(NodeClient client) {
   private Answer serveTransaction(Call call) {
     Hash id = call.pathHash("id");
     boolean withProof = call.queryFlag("proof");
+    Optional<TransactionStatusJson> found = Optional.empty();
     try {
-      Optional<TransactionStatusJson> found = findInChain(client.requireChain(call), id, withProof);
-      if (found.filter(status -> status.status() != TransactionStatus.AFTER_SPLIT).isPresent()) {
-        return toAnswer(found.get());
-      }
+      found = findInChain(client.requireChain(call), id, withProof);
     } catch (IndexUnavailable unknown) {
       // The mempool or another chain may know it. If not, the second lookup fails likewise.
+    }
+    // An order whose transaction came after the split may have a successor.
+    if (found.filter(status -> status.status() != TransactionStatus.AFTER_SPLIT).isPresent()) {
+      return toAnswer(found.get());
     }
     Optional<TransactionStatusJson> unconfirmed =
         call.turn()
             .await(client.node().findTransactionFate(call.chain(), id))
             .flatMap(this::toMempoolStatus);
-    return unconfirmed
-        .filter(status -> status.dropped().isEmpty() && !isAfterSplit(status))
+    return found
+        .or(() -> unconfirmed.filter(status -> status.dropped().isEmpty()))
         .or(() -> findInAnyChain(call, id, withProof))
         .or(() -> unconfirmed)
         .map(
@@ -251,10 +253,6 @@ public record ChainRoutes(NodeClient client) {
                     : status)
         .map(ChainRoutes::toAnswer)
         .orElseThrow(() -> unknownTransaction(id));
-  }
-
-  private static boolean isAfterSplit(TransactionStatusJson pending) {
-    return pending.transaction().flatMap(TransactionJson::afterSplit).isPresent();
   }
 
   private static Answer toAnswer(TransactionStatusJson status) {

@@ -241,6 +241,8 @@ public final class TrueAnswers extends NamedProperty {
                 < LongMath.saturatedAdd(transferOf(transaction()).amount(), excessReservedFee());
         case "wrong-chain", "chain-left", "chain-concluded" ->
             defects().contains(Defect.WRONG_CHAIN) || nodeMayNotRunChain();
+        case "left-behind" ->
+            run.alphaOf(claim.request().sent.chain()).upgradeSplitHeight().isPresent();
         case "expired" ->
             Stream.concat(Stream.of(claim.request()), claim.others().stream())
                 .anyMatch(
