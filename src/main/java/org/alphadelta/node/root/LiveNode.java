@@ -178,6 +178,11 @@ public final class LiveNode implements NodePort {
                     .orElse(id.network() != network()));
   }
 
+  @Override
+  public boolean isKnownFounding(Hash alphaGenesis) {
+    return services.foundings().isFounding(alphaGenesis);
+  }
+
   private Executor blockingExecutor() {
     return system.dispatchers().lookup(DispatcherSelector.blocking());
   }

@@ -84,6 +84,12 @@ public interface NodePort {
   /** Returns whether the operator has dropped the chains that {@code pair} selects. */
   boolean isDropped(PairSelector pair);
 
+  /**
+   * Returns whether the node has this Alpha genesis, and it is neither an upgrade nor a relaunch.
+   * This may wait for the disk.
+   */
+  boolean isKnownFounding(Hash alphaGenesis);
+
   /** Returns the running genesis pair with its attestations, or empty if none is accepted yet. */
   CompletionStage<Optional<ServedGenesis>> genesis();
 

@@ -10,7 +10,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.operator.client.ProvenChain;
 import org.alphadelta.operator.client.ProvenChains;
-import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
@@ -65,8 +64,7 @@ record Resumption(PaymentChecks checks, PaymentOrder order, TransferPublic terms
     Genesis running = chains().pair().alpha();
     return !chains().isRunning(chain)
         && chain.generation() <= running.header().generation()
-        && running.header().predecessor().isEmpty()
-        && running.parameters().stored().flatMap(AccountsRoot::restart).isEmpty();
+        && running.isFounding();
   }
 
   /**

@@ -23,4 +23,10 @@ public record Genesis(@Field(1) GenesisHeader header, @Field(2) GenesisParameter
   public boolean parametersMatchHeader() {
     return parameters.cid().digest().equals(header.parameters());
   }
+
+  /** Returns whether no other chain has led to this one, by an upgrade or a relaunch. */
+  public boolean isFounding() {
+    return header().predecessor().isEmpty()
+        && parameters().stored().flatMap(AccountsRoot::restart).isEmpty();
+  }
 }

@@ -114,12 +114,17 @@ class ChangedKeyOrdersIT {
     cli.adn("validator apply --home %s --out %s", next.home(), application);
     String id =
         cli.adn(
-                "proposal replace-key %s %s --wait --home %s",
+                "proposal replace-key %s %s --home %s",
                 old.address(), application, governors.getFirst().home())
             .path("proposal_id")
             .asText();
-    governors.forEach(
-        one -> cli.adn("proposal vote %s yes --yes --wait --home %s", id, one.home()));
+    await(
+        "the proposal",
+        () ->
+            governors.stream()
+                .allMatch(
+                    one -> cli.type("proposal show %s --home %s", id, one.home()).exitCode() == 0));
+    governors.forEach(one -> cli.adn("proposal vote %s yes --yes --home %s", id, one.home()));
     await(
         "the replacement",
         () ->

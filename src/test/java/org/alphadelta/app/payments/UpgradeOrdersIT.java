@@ -72,6 +72,7 @@ class UpgradeOrdersIT {
         });
 
     assertThat(payer.hasUpgraded()).isTrue();
+    assertThat(orders.get()).isGreaterThan(2);
     awaitReceived(payer, "alpha", orders.get());
     awaitReceived(payer, "delta", orders.get());
   }
@@ -81,16 +82,13 @@ class UpgradeOrdersIT {
     found(2);
     ProposedUpgrade upgrade = startAndPropose(TIMING.inheritingOptions());
     upgrade.approve(network.members());
-    await("the last blocks", () -> payer.newestHeight() >= upgrade.activation() - 1);
-    // Delta cannot close without the peer, so the payer stays at Alpha's split.
-    SimulatedProcess peer = network.simulated(network.members().getFirst());
-    peer.setSyncsHanging(
-        file -> file.toString().matches(".*(/delta/|" + network.pair().delta().hex() + ").*"));
+    SimulatedProcess process = network.simulated(payer);
+    process.setSyncsHanging(file -> file.toString().contains(upgrade.target().directory()));
     await("the split", () -> payer.newestHeight() >= upgrade.activation());
     new Thread(
             () -> {
               Waiting.until(Duration.ofSeconds(5), () -> false);
-              peer.setSyncsHanging(false);
+              process.setSyncsHanging(false);
             })
         .start();
 

@@ -170,6 +170,7 @@ class RepeatedOrdersIT {
     assertThat(send(node, keyed)).contains(inherits ? "nonce-used" : "unsafe-to-repeat");
     keyed.put("genesis_hash", network.pair().delta());
     assertThat(send(node, keyed)).contains(inherits ? "nonce-used" : "wrong-chain");
+    keyed.put("nonce", "f".repeat(32));
     keyed.put("sequence", 1);
     assertThat(send(node, keyed)).contains("wrong-chain");
   }
@@ -225,7 +226,7 @@ class RepeatedOrdersIT {
     assertThat(send(next, keyed)).contains("unsafe-to-repeat");
     assertThat(payByCommand(cli, home).err()).contains("unsafe-to-repeat");
 
-    // Without the relaunched chains, the node cannot tell them from a founding.
+    // The genesis still shows the relaunch when its chains are gone.
     network.stop(List.of(next));
     cli.adn("block drop --yes --home %s", home);
     network.start(next);

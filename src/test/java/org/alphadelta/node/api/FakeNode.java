@@ -222,6 +222,11 @@ public final class FakeNode implements NodePort {
   }
 
   @Override
+  public boolean isKnownFounding(Hash alphaGenesis) {
+    return true;
+  }
+
+  @Override
   public ChainStanding standing(ChainKind kind) {
     return standings.getOrDefault(kind, ChainStanding.CURRENT);
   }

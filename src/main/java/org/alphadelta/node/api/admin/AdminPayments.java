@@ -201,15 +201,18 @@ record AdminPayments(NodePort node) {
   }
 
   /**
-   * Looks for a receipt of the keys that this node does not hold, which the mempool cannot know.
-   * Throws if the order lacks a field that the guard demands.
+   * Looks for a receipt under all known keys, also lost ones. Without one, it throws if the order
+   * lacks a field that the guard demands.
    */
   private Optional<Rejection> checkUnpaid(
       AdminCommand.Transfer order, OrderGuard guard, LedgerView view) {
     Optional<Receipt> receipt =
         guard.listKeys().stream()
-            .filter(key -> !guard.keys().holds(key))
+            // An exact order may be the paid transaction itself, which is answered as accepted.
+            .filter(key -> order.sequence().isEmpty() || !guard.keys().holds(key))
             .flatMap(key -> view.state().receipt(key, order.terms().nonce()).stream())
+            .filter(
+                found -> !found.chain().equals(view.chain()) || !view.isAfterSplit(found.height()))
             .findFirst();
     if (receipt.isPresent()) {
       return receipt.map(LedgerRejections::nonceUsed);

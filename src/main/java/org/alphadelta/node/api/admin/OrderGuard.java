@@ -20,7 +20,6 @@ import org.alphadelta.node.chain.ledger.LedgerView;
 import org.alphadelta.node.root.NodePort;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.PairSelector;
-import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**
@@ -127,7 +126,8 @@ record OrderGuard(NodePort node, ValidatorKeys keys, LedgerView alpha) {
     GenesisHeader origin = alpha.genesis().header();
     while (!isFirstChainOfOrder(origin, since)) {
       if (origin.predecessor().isEmpty()) {
-        return isKnownFounding(origin);
+        // A relaunch gives every validator a new key.
+        return node.isKnownFounding(origin.hash());
       }
       Optional<UpgradeCertificate> upgrade = findUpgradeTo(origin);
       if (upgrade.isEmpty()) {
@@ -175,19 +175,5 @@ record OrderGuard(NodePort node, ValidatorKeys keys, LedgerView alpha) {
     return await(node.genesis()).map(ServedGenesis::certificates).orElse(List.of()).stream()
         .filter(upgrade -> target.predecessor().equals(Optional.of(upgrade.source().hash())))
         .findFirst();
-  }
-
-  /**
-   * A relaunch is no founding: it gives every validator a new key. Only its parameters show it, so
-   * the node must still have that chain.
-   */
-  private boolean isKnownFounding(GenesisHeader genesis) {
-    var pair = new PairSelector(Optional.of(genesis.network()), Optional.of(genesis.generation()));
-    return Optional.of(alpha)
-        .filter(view -> view.genesis().header().equals(genesis))
-        .or(() -> await(node.view(pair, ChainKind.ALPHA)))
-        .filter(
-            view -> view.genesis().parameters().stored().flatMap(AccountsRoot::restart).isEmpty())
-        .isPresent();
   }
 }
