@@ -115,6 +115,15 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    * line breaks within a line are escaped, because the text may come from an untrusted node.
    */
   protected final void print(List<String> lines, Object json) {
+    tryPrint(lines, json);
+  }
+
+  /**
+   * Like {@link #print(List, Object)}.
+   *
+   * @return false if not even the first line was taken, as by a pipe whose reader has gone
+   */
+  protected final boolean tryPrint(List<String> lines, Object json) {
     progress().erase();
     List<String> shown =
         switch (format) {
@@ -125,7 +134,12 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
                   .lines()
                   .toList();
         };
-    shown.forEach(line -> shell().out().println(nameAddressesAndEscape(line)));
+    boolean hasReader = false;
+    for (String line : shown) {
+      shell().out().println(nameAddressesAndEscape(line));
+      hasReader = hasReader || !shell().out().checkError();
+    }
     shell().out().flush();
+    return hasReader;
   }
 }

@@ -85,8 +85,15 @@ final class TxTransfer extends AdnCommand {
           sending.createPaymentChecks(chains, payer.apply(chains), note, shell());
       TransactionReport report = new Payment(checks, order, payload, key::lock).pay(sequence);
       TransactionText shown = new TransactionText(report);
-      print(shown.toTable(chains.hasPinFile()), shown.toJson(chains.hasPinFile()));
+      boolean hasReader =
+          tryPrint(shown.toTable(chains.hasPinFile()).lines(), shown.toJson(chains.hasPinFile()));
       if (!StandardOutput.isCut(shell().out())) {
+        if (!hasReader && !payload.idempotent()) {
+          throw OperatorError.cannotTell(
+              "Nobody has read the result of transaction "
+                  + report.id()
+                  + ", because the output was closed. Repeat the command, and it resumes this attempt.");
+        }
         note.finish();
       }
       return report.exitCode();

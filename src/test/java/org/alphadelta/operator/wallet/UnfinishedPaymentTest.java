@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.Records;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
@@ -95,6 +96,48 @@ class UnfinishedPaymentTest extends WalletFixture {
 
     node.pay("key", PAY).exitsWith(0);
     assertThat(node.received()).isEqualTo(250);
+  }
+
+  /** The reader is {@code head -1}, or a mistyped {@code jq}, or an interrupted {@code ssh}. */
+  @ParameterizedTest
+  @CsvSource({"1, 0, 500", "0, 4, 250"})
+  void aPipeMustTakeTheFirstLineOfTheResult(int linesRead, int exitCode, long received) {
+    int actual =
+        node.user()
+            .root(new Pipe(linesRead), new PrintWriter(Writer.nullWriter()))
+            .execute(
+                Typed.words(
+                    "tx transfer --chain alpha --to %s --key %s --node %s " + PAY,
+                    ScriptedNode.TO,
+                    node.key,
+                    node.url()));
+
+    node.pay("key", PAY).exitsWith(0);
+
+    assertThat(node.received()).isEqualTo(received);
+    assertThat(actual).isEqualTo(exitCode);
+  }
+
+  /** A pipe whose reader leaves after some lines. */
+  private static final class Pipe extends PrintWriter implements StandardOutput.MayBePipe {
+    private int linesLeft;
+
+    Pipe(int lines) {
+      super(Writer.nullWriter());
+      linesLeft = lines;
+    }
+
+    @Override
+    public void println(String line) {
+      if (linesLeft-- <= 0) {
+        setError();
+      }
+    }
+
+    @Override
+    public boolean isPipe() {
+      return true;
+    }
   }
 
   @ParameterizedTest
