@@ -203,8 +203,8 @@ public final class Payment {
         return Optional.empty();
       }
       Fee fee = expected.get();
-      // The user has seen the limit of the first attempt, so no later one raises it.
-      long maxFee = lost.map(Lost::maxFee).or(order::maxFee).orElse(fee.credits());
+      // The user has seen the limit of the first attempt, so only the user changes it.
+      long maxFee = order.maxFee().or(() -> lost.map(Lost::maxFee)).orElse(fee.credits());
       long next = Math.max(0, sender.get().nextSequence());
       long sequence = lost.map(last -> chooseSequenceForRetry(last, next)).orElse(next);
       Transaction transaction = buildTransaction(chain, sequence, maxFee);

@@ -195,6 +195,18 @@ class UnfinishedPaymentTest extends WalletFixture {
   }
 
   @Test
+  void aNewSignatureObeysTheFeeLimitOfTheRepeat() {
+    timeOut("key");
+    node.chains()
+        .alphaBlock(
+            TestChains.sign(node.chains().alpha, ScriptedNode.KEY, TestChains.pay(Actors.v(8), 1)));
+
+    node.pay("key", PAY + " --max-fee 10").exitsWith(3);
+
+    assertThat(node.received()).isZero();
+  }
+
+  @Test
   void anAttemptWhoseBlockIsPrunedIsNotSignedAgain() {
     node.hasIndex = false;
     node.chains().alphaBlock(timeOut("key"));
