@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.protocol.ledger.state.Receipt;
@@ -32,11 +33,14 @@ public record IdempotencyKey(String text) {
   }
 
   /**
-   * Returns the nonces of this key as it was in a list with Windows line ends or a byte order mark.
-   * Release 0.5.0 has paid those, and a list that is saved again loses the character.
+   * Returns the nonces of this key as it was in a list with Windows line ends, a byte order mark,
+   * or a space beside each separator. Release 0.5.0 has paid those, and a list that is saved again
+   * or cleaned loses the character.
    */
   List<Bytes> listNoncesFromUncleanFiles() {
-    return List.of(Receipt.nonceOf(text + "\r"), Receipt.nonceOf("\uFEFF" + text));
+    return Stream.of(text + "\r", "\uFEFF" + text, "\uFEFF" + text + "\r", text + " ", " " + text)
+        .map(Receipt::nonceOf)
+        .toList();
   }
 
   /** Fails with exit code 2 if two keys that look alike could name two payments. */
@@ -48,7 +52,7 @@ public record IdempotencyKey(String text) {
       throw OperatorError.usage(
           String.format(
               Locale.ROOT,
-              "Nothing was signed: character %d of --idempotency-key '%s' is the invisible U+%04X %s. Remove it.%s",
+              "Nothing was signed: character %d of --idempotency-key '%s' is the invisible U+%04X %s. Remove it, but not from a key that has paid.%s",
               text.codePointCount(0, found.start()) + 1,
               text,
               character,

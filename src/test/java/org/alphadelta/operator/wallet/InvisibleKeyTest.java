@@ -42,7 +42,14 @@ class InvisibleKeyTest extends WalletFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"order-17%s, 000D, true", "order-17%s, 000D, false", "%sorder-17, FEFF, false"})
+  @CsvSource({
+    "order-17%s, 000D, true",
+    "order-17%s, 000D, false",
+    "%sorder-17, FEFF, false",
+    "'\uFEFForder-17%s', 000D, false",
+    "order-17%s, 0020, false",
+    "%sorder-17, 0020, false"
+  })
   void aKeyThatHasPaidWithSuchACharacterDoesNotPayAgain(String form, String hex, boolean keepsIt)
       throws IOException {
     String key = form.formatted(Character.toString(Integer.parseInt(hex, 16)));
