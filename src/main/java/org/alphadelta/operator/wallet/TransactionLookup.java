@@ -10,7 +10,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.node.api.json.ChainApi.TransactionJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
 import org.alphadelta.node.api.json.HistoryApi;
@@ -102,9 +101,7 @@ public record TransactionLookup(ProvenChains chains) {
         .filter(
             newest ->
                 newest.status() == TransactionStatus.PENDING
-                    ? successor.isPresent()
-                        || newest.transaction().flatMap(TransactionJson::afterSplit).isEmpty()
-                    : successor.isPresent() && newest.status() != TransactionStatus.DROPPED)
+                    || (successor.isPresent() && newest.status() != TransactionStatus.DROPPED))
         .isPresent();
   }
 

@@ -78,6 +78,33 @@ class UpgradeOrdersIT {
 
   @Test
   void aCommandThatDoesNotWaitForItsBlockStillWaitsForTheNewChain() throws IOException {
+    pauseAtTheSplit();
+
+    Terminal.Outcome paid =
+        Terminal.open(directory.resolve("commands.sh"), command -> {})
+            .type(
+                "tx transfer --chain alpha --amount 1 --idempotency-key rent --to %s --home %s",
+                new Address(NetworkId.DEVNET, Payouts.PAYEE), payer.home());
+
+    assertThat(paid.orThrow().err()).contains("waiting up to");
+    awaitReceived(payer, "alpha", 1);
+  }
+
+  @Test
+  void aLookupInThePauseWaitsForTheSuccessor() throws IOException {
+    pauseAtTheSplit();
+    String id = place(payer, order("alpha", 1));
+
+    Terminal.Outcome shown =
+        Terminal.open(directory.resolve("commands.sh"), command -> {})
+            .type("tx show %s --wait --home %s", id, payer.home());
+
+    awaitReceived(payer, "alpha", 1);
+    assertThat(shown.exitCode()).as(shown.out() + shown.err()).isZero();
+  }
+
+  /** Returns at the start of a pause of five seconds. */
+  private void pauseAtTheSplit() throws IOException {
     found(2);
     ProposedUpgrade upgrade = startAndPropose(TIMING.inheritingOptions());
     upgrade.approve(network.members());
@@ -93,15 +120,6 @@ class UpgradeOrdersIT {
               peer.setSyncsHanging(false);
             })
         .start();
-
-    Terminal.Outcome paid =
-        Terminal.open(directory.resolve("commands.sh"), command -> {})
-            .type(
-                "tx transfer --chain alpha --amount 1 --idempotency-key rent --to %s --home %s",
-                new Address(NetworkId.DEVNET, Payouts.PAYEE), payer.home());
-
-    assertThat(paid.orThrow().err()).contains("waiting up to");
-    awaitReceived(payer, "alpha", 1);
   }
 
   @ParameterizedTest(name = "inherited accounts: {0}")
