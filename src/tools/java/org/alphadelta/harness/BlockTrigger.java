@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.StateApi.AccountJson;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -140,14 +141,24 @@ public final class BlockTrigger implements AutoCloseable {
               KEY.publicKey(),
               account.value().map(AccountJson::nextSequence).orElse(0L),
               new Payload.TransferPublic(KEY.publicKey(), 1));
-      node.post(
-          "/network/transaction/broadcast",
-          "application/octet-stream",
-          SignedTransaction.sign(transfer, KEY).canonical());
+      broadcast(node, SignedTransaction.sign(transfer, KEY).canonical());
       return true;
     } catch (OperatorError refused) {
       // The node is down, has left the chain, or has just included this transfer.
       return false;
+    }
+  }
+
+  /** A test may drive the old chains after an upgrade, through a node that was left behind. */
+  private static void broadcast(NodeHttpClient node, Bytes transfer) {
+    String path = "/network/transaction/broadcast";
+    try {
+      node.post(path, "application/octet-stream", transfer);
+    } catch (OperatorError refused) {
+      if (!refused.hasCode(LeftBehind.CODE)) {
+        throw refused;
+      }
+      node.post(path + "?after_split=true", "application/octet-stream", transfer);
     }
   }
 
