@@ -252,6 +252,8 @@ class RestExamplesIT {
     assertThat(wallet("delta", once))
         .as("a repeat finds the same block")
         .endsWith(wallet("delta", once));
+    once[5] += "\r";
+    assertThat(runWallet("delta", once).output()).contains("U+000D");
     assertThat(validator.get("/network/delta/transactions").body().findValuesAsText("nonce"))
         .hasSize(2);
 
@@ -273,15 +275,19 @@ class RestExamplesIT {
   }
 
   private static String wallet(String chain, String... words) {
+    NodeJs.Result result = runWallet(chain, words);
+    assertThat(result.exit()).as("%s: %s", List.of(words), result.output()).isZero();
+    return result.output();
+  }
+
+  private static NodeJs.Result runWallet(String chain, String... words) {
     List<String> command =
         new ArrayList<>(List.of(directory.resolve("wallet/wallet.mjs").toString()));
     command.addAll(List.of(words));
     command.add("--chain=" + chain);
     command.add("--pins=" + started.orElseThrow().genesis(0).resolve("pins.json"));
     command.add("--node=" + started.orElseThrow().node().rest());
-    NodeJs.Result result = NodeJs.run(command);
-    assertThat(result.exit()).as("%s: %s", command, result.output()).isZero();
-    return result.output();
+    return NodeJs.run(command);
   }
 
   private static String hex(Path file) throws IOException {

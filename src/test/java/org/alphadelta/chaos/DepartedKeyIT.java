@@ -150,7 +150,7 @@ class DepartedKeyIT {
                     + Mappings.program(kind)
                     + "/mapping/account/"
                     + remaining.address()
-                    + "?proof=true");
+                    + "?proof=true&generation=0");
     long height = proven.path("height").asLong();
     JsonNode committee = remaining.node().get(chain + "/committee/" + height);
     long last = height;

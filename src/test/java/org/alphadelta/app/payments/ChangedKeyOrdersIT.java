@@ -116,7 +116,7 @@ class ChangedKeyOrdersIT {
         cli.adn(
                 "proposal replace-key %s %s --home %s",
                 old.address(), application, governors.getFirst().home())
-            .path("proposal_id")
+            .at("/change/change_id")
             .asText();
     await(
         "the proposal",
