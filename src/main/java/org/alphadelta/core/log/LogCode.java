@@ -68,7 +68,7 @@ public enum LogCode {
   CHAIN_MESSAGE_WITHHELD(
       WARN, FEW, "The remote signer has sent a message that peers would refuse."),
   CHAIN_ORDER_DROPPED(
-      WARN, MANY, "An idempotent order that the node had accepted will not be paid."),
+      WARN, MANY, "The node gives up an idempotent order that it had accepted. Gives the reason."),
   CHAIN_OLD_FAULT(WARN, ONCE, "A chain that an upgrade has replaced has a fault. Only it stalls."),
   EVIDENCE_FOUND(WARN, MANY, "A validator has misbehaved. See `adn journal show`."),
 

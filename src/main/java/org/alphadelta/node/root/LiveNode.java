@@ -235,6 +235,7 @@ public final class LiveNode implements NodePort {
             services
                 .orders()
                 .combineFates(
+                    kind,
                     transaction,
                     fate.or(() -> services.relays().findDropByStoppedMempool(kind, transaction))));
   }

@@ -35,8 +35,14 @@ public record OrderDesk(Optional<ActorRef<OrderKeeper.Command>> keeper, OrderBoo
    * Combines a mempool's word on a transaction with the book's. A drop from a mempool does not end
    * a kept order, but only the mempool knows how long a pending attempt has left.
    */
-  Optional<TransactionFate> combineFates(Hash id, Optional<TransactionFate> inMempool) {
-    Optional<TransactionFate> kept = book.findFate(id);
+  Optional<TransactionFate> combineFates(
+      ChainKind kind, Hash id, Optional<TransactionFate> inMempool) {
+    Optional<TransactionFate> kept =
+        book.findFate(id)
+            .filter(
+                fate ->
+                    !(fate instanceof TransactionFate.Pending pending)
+                        || pending.transaction().transaction().chain().kind() == kind);
     boolean isPending = inMempool.filter(TransactionFate.Pending.class::isInstance).isPresent();
     return isPending && kept.filter(TransactionFate.SignedAgain.class::isInstance).isEmpty()
         ? inMempool

@@ -65,7 +65,7 @@ public record TransactionLookup(ProvenChains chains) {
             .getIfFound("/network/" + kind + "/transaction/" + id, TransactionStatusJson.class)
             .ifPresent(status -> answers.add(toFound(id, chainOf(kind, status), status)));
       } catch (OperatorError failure) {
-        if (!NodeHttpClient.isIndexUnavailable(failure)) {
+        if (!NodeHttpClient.isIndexUnavailable(failure) && !failure.hasCode("chain-not-open")) {
           throw failure;
         }
         unknown.add(failure);

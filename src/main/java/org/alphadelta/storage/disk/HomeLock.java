@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -307,6 +308,8 @@ public final class HomeLock implements AutoCloseable {
     ByteBuffer text = ByteBuffer.allocate(PID_TEXT_LIMIT);
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       channel.read(text, 0);
+    } catch (NoSuchFileException deletedByItsHolder) {
+      return OptionalLong.empty();
     }
     String pid = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).trim();
     return pid.matches("[0-9]{1,18}") ? OptionalLong.of(Digits.toLong(pid)) : OptionalLong.empty();

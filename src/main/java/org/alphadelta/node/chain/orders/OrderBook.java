@@ -118,7 +118,7 @@ public final class OrderBook {
 
   void closeUnpaid(KeptOrder order, Rejection reason) {
     LogCode.CHAIN_ORDER_DROPPED.log(
-        "the order with transaction {} on {} ends unpaid: {}",
+        "giving up the order with transaction {} on {}: {}",
         order.id(),
         order.chain(),
         reason.code());

@@ -202,9 +202,13 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
         : new CommandResult.Refused(LedgerRejections.noncePending(open.id()));
   }
 
-  /** Redirects an order for an earlier chain to the running one, if it may cross the upgrades. */
+  /**
+   * Redirects an order for an earlier chain to the running one, if it may cross the upgrades. A
+   * caller that names a sequence number expects that very transaction.
+   */
   private Draft carryOver(Draft draft, ChainId running) {
-    return draft.genesis().filter(genesis -> mayPayOn(running, genesis, draft)).isPresent()
+    return draft.sequence().isEmpty()
+            && draft.genesis().filter(genesis -> mayPayOn(running, genesis, draft)).isPresent()
         ? new Draft(
             Optional.of(running.genesis()), draft.sender(), draft.sequence(), draft.payload(), true)
         : draft;
@@ -292,7 +296,12 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
       return false; // The home was restored, and has yet to follow the upgrade again.
     }
     if (upgrades.findWay(order.chain().genesis(), order.terms(), running).isEmpty()) {
-      book.closeUnpaid(order, DropReasons.CHAIN_LEFT);
+      chains
+          .findView(order.chain())
+          .flatMap(old -> findReceipt(order, old))
+          .ifPresentOrElse(
+              receipt -> book.closeByReceipt(order, receipt),
+              () -> book.closeUnpaid(order, DropReasons.CHAIN_LEFT));
       return true;
     }
     Optional<Receipt> receipt = view.flatMap(now -> findReceipt(order, now));
