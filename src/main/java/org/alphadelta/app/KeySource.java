@@ -13,6 +13,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
@@ -28,24 +29,30 @@ import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.operator.signer.RunningSigner;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.client.SignerLink;
+import org.alphadelta.signer.serve.HomeSigner;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.signer.serve.NodeDialer;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SigningService;
+import org.alphadelta.storage.disk.Disk;
 
 /**
- * A node's validator keys, from its key files or from a signer.
+ * A node's validator keys, and their signer. Only this class chooses among the kinds of signer.
  *
  * @param keys empty on an observer
- * @param builtIn the signer, if it runs in this process
+ * @param builtIn the signer of the folder {@code signer/}, if the home has one
  */
 record KeySource(
-    Optional<ValidatorKeys> keys, Optional<SignerLink> link, Optional<RunningSigner> builtIn)
+    Optional<ValidatorKeys> keys,
+    Optional<SignerLink> link,
+    Optional<RunningSigner> builtIn,
+    Runnable closeHomeSigner)
     implements AutoCloseable {
   private static final Duration RETRY = Duration.ofMillis(250);
   private static final String LOOPBACK = "127.0.0.1";
 
   /** Reads the key files, starts the built-in signer, or starts to listen for remote signers. */
-  static KeySource open(NodeConfig config, KeyPair nodeKey, OperatorShell shell)
+  static KeySource open(NodeConfig config, KeyPair nodeKey, OperatorShell shell, Disk disk)
       throws IOException, KeyFileException {
     if (config.hasBuiltInSigner()) {
       return startBuiltInSigner(config, nodeKey, shell);
@@ -53,12 +60,31 @@ record KeySource(
     if (config.hasRemoteSigner()) {
       return listenForSigners(config, nodeKey);
     }
+    return config.role() == NodeConfig.NodeRole.VALIDATOR
+        ? openHomeSigner(config, disk)
+        : new KeySource(Optional.empty(), Optional.empty(), Optional.empty(), () -> {});
+  }
+
+  private static KeySource openHomeSigner(NodeConfig config, Disk disk) throws KeyFileException {
+    Optional<ValidatorId> known = config.home().validatorId();
+    HomeSigning state =
+        HomeFiles.homeSigning(
+            disk,
+            config.home(),
+            known.isPresent() ? known.get() : HomeFiles.readValidatorId(config));
+    HomeSigner signer = new HomeSigner(state);
+    ValidatorKeys keys = HomeFiles.loadRotatableKeys(config, signer);
+    keys.markAllRemoteKeysKnown();
+    LateFiles.requireSigningState(state);
+    Runnable releaseClaim = state.claim().take(!state.isStopped());
     return new KeySource(
-        config.role() == NodeConfig.NodeRole.VALIDATOR
-            ? Optional.of(HomeFiles.loadRotatableKeys(config))
-            : Optional.empty(),
+        Optional.of(keys),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        () -> {
+          signer.close();
+          releaseClaim.run();
+        });
   }
 
   private static KeySource listenForSigners(NodeConfig config, KeyPair nodeKey)
@@ -76,7 +102,7 @@ record KeySource(
             settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow(),
             /* isBuiltIn= */ false);
     link.listen(new InetSocketAddress(host, port));
-    return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.empty());
+    return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.empty(), () -> {});
   }
 
   /** The signer dials its node like a remote one, so that both kinds run the same code. */
@@ -92,7 +118,8 @@ record KeySource(
     int port = link.listen(new InetSocketAddress(LOOPBACK, 0));
     signer.start(
         List.of(new NodeDialer.Node(nodeKey.publicKey(), new ListenAddress(LOOPBACK, port))));
-    return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.of(signer));
+    return new KeySource(
+        Optional.of(link.keys()), Optional.of(link), Optional.of(signer), () -> {});
   }
 
   /** Fails as the start of a built-in signer would, but locks nothing and does not ask etcd. */
@@ -136,6 +163,7 @@ record KeySource(
 
   @Override
   public void close() throws IOException {
+    closeHomeSigner.run();
     link.ifPresent(SignerLink::close);
     if (builtIn.isPresent()) {
       builtIn.get().close();

@@ -10,6 +10,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.RestartRule;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -18,7 +19,6 @@ import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.SigningFolder;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * Recognizes a start that came too early: a volume or a secret is not mounted yet, or the previous
@@ -97,11 +97,11 @@ final class LateFiles {
    * Fails unless the home knows what its validator has signed. If all volumes are absent, only the
    * empty mount point tells the home from a new one, which would need a recovery.
    */
-  static void requireSigningState(SigningOrigin origin) {
-    if (Volumes.isEmptyFolder(origin.home().signing())) {
-      throw Volumes.emptyFolderError(origin.home().signing());
+  static void requireSigningState(HomeSigning state) {
+    if (Volumes.isEmptyFolder(state.home().signing())) {
+      throw Volumes.emptyFolderError(state.home().signing());
     }
-    origin.requireAllSignaturesKnown();
+    state.requireMaySign();
   }
 
   /**

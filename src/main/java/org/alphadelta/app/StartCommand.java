@@ -211,7 +211,7 @@ final class StartCommand extends AdnCommand {
     }
     if (config.role() == NodeRole.VALIDATOR) {
       HomeFiles.readValidatorId(config);
-      HomeFiles.findSigningOrigin(config).ifPresent(LateFiles::requireSigningState);
+      HomeFiles.findHomeSigning(config).ifPresent(LateFiles::requireSigningState);
     }
     if (config.hasBuiltInSigner()) {
       KeySource.checkBuiltInSigner(config, shell());
@@ -265,8 +265,7 @@ final class StartCommand extends AdnCommand {
       Optional<GenesisPairId> mainnet = MainnetHandover.findMainnetPair(disk, existing);
       PortCheck.requireFree(config, LogCode.NODE_WAITING::log);
       KeyPair nodeKey = HomeFiles.readNodeKey(config);
-      try (KeySource source = KeySource.open(config, nodeKey, shell())) {
-        HomeFiles.findSigningOrigin(config).ifPresent(LateFiles::requireSigningState);
+      try (KeySource source = KeySource.open(config, nodeKey, shell(), disk)) {
         if (mainnet.filter(mainnetHandover(existing)::hasChainsToArchive).isPresent()) {
           StartConversion.convertHome(disk, existing); // The handover signs, and opens the stores.
         }

@@ -13,6 +13,28 @@ public interface Signer {
   Signature sign(Bytes message);
 
   /**
+   * Asks for a signature without waiting for a signer in another process.
+   *
+   * @param context shows the signer what the message means; empty if it needs no explanation
+   * @throws SignerUnavailable if the request was not sent
+   */
+  default Request request(Bytes message, Optional<Bytes> context) {
+    return () -> Optional.of(sign(message));
+  }
+
+  /** A request that was sent. The signer may have signed even if no answer ever arrives. */
+  interface Request {
+    /**
+     * Returns the verified signature, or empty if it is still on its way. All calls together block
+     * for a few milliseconds at most.
+     *
+     * @throws SignerUnavailable if no answer will arrive; the request may be sent again
+     * @throws SignerRefused if the signer has refused
+     */
+    Optional<Signature> poll();
+  }
+
+  /**
    * Returns this key for the signatures that an operator's command asks for. A built-in signer
    * takes that as their approval, so nothing that a node does by itself may use the result.
    *

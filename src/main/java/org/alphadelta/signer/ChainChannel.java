@@ -249,7 +249,9 @@ public final class ChainChannel implements SignerChannel {
     }
     CompletableFuture<SignerMessage> answer = session.orElseThrow().ask(request);
     Runnable listener = onAnswer;
-    var unused = answer.whenComplete((message, failure) -> listener.run());
+    if (!answer.isDone()) {
+      var unused = answer.whenComplete((message, failure) -> listener.run());
+    }
     return () ->
         answer.isDone() ? Optional.of(unwrapReply(answer, position, expected)) : Optional.empty();
   }

@@ -16,11 +16,19 @@ import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.HomeStates;
 
-/** The chains that a node runs through its remote signer. Thread-safe. */
+/** The chains that a node runs through its signer. Thread-safe. */
 public final class SignerChannels {
   public interface Key {
     SignerChannels channels();
+
+    /** Returns the home's record of the validator's chains, if the signer keeps that itself. */
+    default Optional<HomeStates> homeStates() {
+      return Optional.empty();
+    }
   }
 
   /** One connection to the signer. */
@@ -49,11 +57,20 @@ public final class SignerChannels {
     this.clock = clock;
   }
 
-  /** Returns the channels of a validator whose keys are at a remote signer, or else empty. */
+  /** Returns the channels of a validator, or empty for an observer. */
   public static Optional<SignerChannels> of(Optional<ValidatorKeys> keys) {
-    return keys.map(ValidatorKeys::current)
-        .filter(Key.class::isInstance)
-        .map(key -> ((Key) key).channels());
+    return keys.flatMap(SignerChannels::findKey).map(Key::channels);
+  }
+
+  /** Returns a home's record of the chains of its validator. */
+  public static HomeStates statesOf(ValidatorKeys keys, Disk disk, HomeLayout home) {
+    return findKey(keys)
+        .flatMap(Key::homeStates)
+        .orElseGet(() -> new HomeStates.Stubs(disk, home, keys.identity()));
+  }
+
+  private static Optional<Key> findKey(ValidatorKeys keys) {
+    return keys.all().getLast() instanceof Key key ? Optional.of(key) : Optional.empty();
   }
 
   /** Opens the channel of a chain, in place of any earlier one. */

@@ -19,6 +19,9 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.signer.serve.HomeSigner;
+import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -78,10 +81,13 @@ final class KeysNewValidator extends AdnCommand {
   }
 
   private static void createSignStates(HomeLayout layout, PublicKey key) {
-    SigningOrigin origin = new SigningOrigin(new FileDisk(), layout, new ValidatorId(key));
-    origin.declareNeverSigned();
-    GenesisFiles.read(new FileDisk(), layout)
-        .pairs()
-        .forEach(known -> origin.tryInitializeState(known.pair()));
+    Disk disk = new FileDisk();
+    HomeSigning.forget(disk, layout);
+    new SigningOrigin(disk, layout, new ValidatorId(key)).declareNeverSigned();
+    try (HomeSigner signer = new HomeSigner(new HomeSigning(disk, layout, List.of(key)))) {
+      GenesisFiles.read(disk, layout)
+          .pairs()
+          .forEach(known -> signer.tryCreate(known.pair(), false));
+    }
   }
 }

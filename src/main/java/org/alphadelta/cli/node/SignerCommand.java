@@ -35,11 +35,13 @@ import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.StateSharing;
 import org.alphadelta.signer.serve.ValidatorState;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.signing.Recovery;
 import org.alphadelta.storage.signing.SigningFolder;
 import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
+import org.alphadelta.storage.signing.StateClaim;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -61,6 +63,7 @@ import picocli.CommandLine.Mixin;
       SignerLeave.class,
       SignerCommand.Status.class,
       SignerRecover.class,
+      SignerAdopt.class,
       SignerStop.class
     },
     description =
@@ -100,8 +103,8 @@ public final class SignerCommand extends CommandGroup {
       HomeLayout layout = config.home();
       SigningReport report = new SigningReport(listSigningEntries(layout));
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
-      HomeFiles.findSigningOrigin(config)
-          .ifPresent(origin -> printRecoveryAdviceIfNeeded(layout, origin.readHistory()));
+      HomeFiles.findHomeSigning(config)
+          .ifPresent(state -> printRecoveryAdviceIfNeeded(layout, state.readHistory()));
       String owner = config.hasSigner() ? "signer" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
       print(report.addRowsTo(table), new Report(owner, report.toJson()));
@@ -109,8 +112,11 @@ public final class SignerCommand extends CommandGroup {
     }
 
     private void printRecoveryAdviceIfNeeded(HomeLayout layout, SigningHistory history) {
+      StateClaim claim = new StateClaim(new ReadOnlyDisk(), layout);
       if (!history.knowsAllSignatures()) {
         printNote("note: " + SigningOrigin.recoveryAdvice(layout));
+      } else if (claim.isCopy()) {
+        printNote("note: " + claim.describeCopy());
       } else if (history.recoveryCutoffMillis() > 0) {
         printNote(
             "note: the chains of "

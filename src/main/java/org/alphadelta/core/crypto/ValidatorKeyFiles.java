@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -158,22 +159,27 @@ public record ValidatorKeyFiles(Path first) {
    * Reads the keys for a node's start, and completes their list. Their {@link
    * ValidatorKeys#rotation} stores the next key.
    *
+   * @param guard takes each private key, and returns what the node may use in its place
    * @param random generates next keys
    * @param replace replaces a file atomically and durably, or throws an {@link
    *     UncheckedIOException}
    * @throws KeyFileException if any of the files cannot be read
    */
   public ValidatorKeys load(
-      Path passphraseFile, SecureRandom random, BiConsumer<Path, Bytes> replace)
+      Path passphraseFile,
+      SecureRandom random,
+      BiConsumer<Path, Bytes> replace,
+      UnaryOperator<Signer> guard)
       throws KeyFileException {
-    ValidatorKeys keys = new ValidatorKeys(read(Passphrase.read(passphraseFile)));
+    ValidatorKeys keys =
+        new ValidatorKeys(read(Passphrase.read(passphraseFile)).stream().map(guard).toList());
     try {
       writeKeyList(keys, replace);
     } catch (IOException e) {
       throw KeyFileException.unusable(
           keyListFile(), KeyFile.describeFailure(e), "a file that can be read and written");
     }
-    keys.setRotation(() -> prepareNextKey(keys, passphraseFile, random, replace));
+    keys.setRotation(() -> prepareNextKey(keys, passphraseFile, random, replace, guard));
     return keys;
   }
 
@@ -181,11 +187,12 @@ public record ValidatorKeyFiles(Path first) {
       ValidatorKeys keys,
       Path passphraseFile,
       SecureRandom random,
-      BiConsumer<Path, Bytes> replace) {
+      BiConsumer<Path, Bytes> replace,
+      UnaryOperator<Signer> guard) {
     synchronized (keys.rotation()) {
       try {
         if (keys.all().getLast().equals(keys.current())) {
-          keys.add(readOrCreateNextKey(keys, passphraseFile, random));
+          keys.add(guard.apply(readOrCreateNextKey(keys, passphraseFile, random)));
         }
         writeKeyList(keys, replace);
         return keys.all().getLast();

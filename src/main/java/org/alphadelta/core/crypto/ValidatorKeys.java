@@ -47,11 +47,6 @@ public final class ValidatorKeys {
     return identity;
   }
 
-  /** Returns whether a remote signer has the keys, and so owns the signing state. */
-  public boolean areRemote() {
-    return keys.getLast() instanceof RemoteSigner;
-  }
-
   public List<Signer> all() {
     return List.copyOf(keys);
   }
@@ -127,7 +122,7 @@ public final class ValidatorKeys {
    * rotation.
    */
   public boolean mayBeIncomplete() {
-    return areRemote() && !isConfirmed;
+    return keys.getLast() instanceof RemoteSigner && !isConfirmed;
   }
 
   /**

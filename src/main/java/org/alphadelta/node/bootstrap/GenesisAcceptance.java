@@ -10,12 +10,12 @@ import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.bootstrap.GenesisFetcher.Verified;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.genesis.GenesisState;
 import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.genesis.CachedGenesis;
 import org.alphadelta.storage.genesis.GenesisCache;
 import org.alphadelta.storage.signing.AttestationSlot;
@@ -47,10 +47,7 @@ final class GenesisAcceptance {
   Outcome accept(Verified genesis, GenesisState journal) {
     GenesisPairId id = genesis.pair().id();
     Optional<String> unsafe =
-        journal
-            .findConflict(id)
-            .map(Rejection::sentence)
-            .or(() -> environment.keys().flatMap(keys -> ensureSignStates(id, keys, journal)));
+        journal.findConflict(id).map(Rejection::sentence).or(() -> ensureSignStates(id, journal));
     if (unsafe.isPresent()) {
       return new Refused(unsafe.get());
     }
@@ -63,13 +60,14 @@ final class GenesisAcceptance {
   }
 
   /** Creates the signing states of a pair if it is new to this validator, or says why it cannot. */
-  private Optional<String> ensureSignStates(
-      GenesisPairId id, ValidatorKeys keys, GenesisState journal) {
-    var origin = new SigningOrigin(environment.disk(), environment.home(), keys.identity());
-    boolean isLost = journal.hasAccepted(id) && !keys.areRemote() && !origin.hasStates(id);
-    return !isLost && origin.tryInitializeNodeStates(id, keys.areRemote())
-        ? Optional.empty()
-        : Optional.of(origin.recoveryAdvice(id));
+  private Optional<String> ensureSignStates(GenesisPairId id, GenesisState journal) {
+    boolean hasRun =
+        journal.hasAccepted(id)
+            || new ChainDirectory(environment.disk(), environment.home(), id).exists();
+    return environment
+        .signStates()
+        .filter(states -> !states.tryCreate(id, hasRun))
+        .map(states -> SigningOrigin.recoveryAdvice(environment.home(), id));
   }
 
   private Outcome attestAndAccept(Verified genesis, Signer governor, GenesisState journal) {

@@ -42,7 +42,6 @@ import org.alphadelta.signer.MissedUpgrade;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * The state machine with which a node obtains its genesis and its initial chain state. It runs
@@ -252,9 +251,7 @@ final class GenesisBootstrap {
     } else if (target.id().network() == MainnetHandover.TARGET
         && upgrade.isSourceClosed()
         && !(phase instanceof Starting || phase instanceof Stopped)) {
-      var unused =
-          new SigningOrigin(disk, home, environment.keys().orElseThrow().identity())
-              .tryInitializeNodeStates(target.id(), true);
+      var unused = environment.signStates().orElseThrow().tryCreate(target.id(), false);
       MainnetHandover.moveEmptyHome(disk, home, target);
       phase = new Stopped();
       links.node().tell(new GenesisFetcher.HandedOver(upgrade.certificate().proposal()));

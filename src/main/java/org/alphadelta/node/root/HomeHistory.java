@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.RemoteSigner;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.Dated;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.NodeEvent;
@@ -14,7 +13,6 @@ import org.alphadelta.node.runtime.PendingEvents;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /** The release of the last start, and the {@link HomeEvent}s that the journal has. */
 record HomeHistory(Optional<String> release, List<HomeEvent> events) {
@@ -33,16 +31,9 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
   List<HomeEvent> readUnjournaledEvents(NodeEnvironment node) {
     HomeLayout home = node.home();
     Disk disk = new ReadOnlyDisk();
-    Stream<HomeEvent> recovery =
-        node.keys().stream()
-            .filter(keys -> !(keys.current() instanceof RemoteSigner))
-            .flatMap(
-                keys ->
-                    recoveryEvent(
-                        new SigningOrigin(disk, home, keys.identity())
-                            .readHistory()
-                            .recoveredMillis()));
-    return Stream.concat(new PendingEvents(disk, home).readAll().stream(), recovery)
+    return Stream.concat(
+            new PendingEvents(disk, home).readAll().stream(),
+            unjournaledSignerEvents(node).stream())
         .filter(event -> !events.contains(event))
         .sorted(
             Comparator.comparingLong(
@@ -50,9 +41,9 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
         .toList();
   }
 
-  /** Returns the last recovery that the remote signer has reported, if the journal lacks it. */
+  /** Returns the last recovery that the signer has reported, if the journal lacks it. */
   List<HomeEvent> unjournaledSignerEvents(NodeEnvironment node) {
-    return node.keys().map(ValidatorKeys::current).orElse(null) instanceof RemoteSigner signer
+    return node.keys().map(keys -> keys.all().getLast()).orElse(null) instanceof RemoteSigner signer
         ? recoveryEvent(signer.lastRecoveryTimeMillis())
             .filter(event -> !events.contains(event))
             .toList()

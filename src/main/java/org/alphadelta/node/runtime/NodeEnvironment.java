@@ -13,9 +13,11 @@ import org.alphadelta.node.metrics.NodeMetrics;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.FollowRule;
 import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.TrustStore;
+import org.alphadelta.storage.signing.HomeStates;
 
 /**
  * The resources that all actors of a node share.
@@ -100,6 +102,11 @@ public record NodeEnvironment(
   /** Returns the validator's key that is a member of this committee, whether current or not. */
   public Optional<Signer> validatorIn(Committee committee) {
     return keys.flatMap(held -> held.findSignerIn(committee));
+  }
+
+  /** Returns the home's record of the validator's chains, or empty for an observer. */
+  public Optional<HomeStates> signStates() {
+    return keys.map(held -> SignerChannels.statesOf(held, disk, home));
   }
 
   /** Returns which chains are this node's own once it has moved to {@code current}. */

@@ -37,7 +37,6 @@ import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.governance.ValidatorChanges;
 import org.alphadelta.protocol.governance.governor.ChangeEvent;
-import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotAbandoned;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotCast;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeRequested;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.Own;
@@ -50,13 +49,12 @@ import org.alphadelta.signer.SignerMessage;
 
 /**
  * Takes part in validator changes for this node. It journals each step of every change once. It
- * journals the operator's proposals, votes and requests before it sends them. It resends all but a
- * No until they are on chain or impossible. On a newcomer, it confirms that the node is in sync. On
- * a validator, it confirms a proposed version of the rules if this build has it. Confirmations are
- * not journaled, so an older build never resends one. {@link ChangeVoterState} has the rules.
+ * journals the operator's proposals and requests before it sends them, and resends them until they
+ * are on chain or impossible. On a newcomer, it confirms that the node is in sync. On a validator,
+ * it confirms a proposed version of the rules if this build has it. Confirmations are not
+ * journaled, so an older build never resends one. {@link ChangeVoterState} has the rules.
  *
- * <p>With a remote signer, {@link SignerVotes} casts the votes, and they are journaled when a block
- * counts them.
+ * <p>{@link SignerVotes} casts the votes, and they are journaled once they are signed.
  */
 public final class ChangeVoter
     extends JournaledBehavior<ChangeVoter.Command, ChangeEvent, ChangeVoterState> {
@@ -98,7 +96,10 @@ public final class ChangeVoter
       Payload payload, Own abandoned, CommandResult result, ActorRef<CommandResult> replyTo)
       implements Command {}
 
-  /** The remote signer has reported the decisions on the open changes. */
+  /** The signer has signed a typed vote. {@code answer} tells the operator. */
+  private record Signed(BallotCast cast, Runnable answer) implements Command {}
+
+  /** The signer has reported the decisions on the open changes. */
   private record SignerAnswered(SignerMessage.Decisions decisions) implements Command {}
 
   /** The first attempt needs nothing further from this actor. */
@@ -169,12 +170,20 @@ public final class ChangeVoter
           onDeltaHead(journal, observe);
       case Observe observe -> onAlphaHead(journal, observe);
       case Propose propose -> proposeChange(journal, propose);
-      case Vote vote -> castVote(journal, vote);
+      case Vote vote -> castVote(vote);
       case SignerAnswered answered -> {
         running.ifPresent(alpha -> sendStandingVotes(alpha, answered.decisions()));
         yield Effect().none();
       }
-      case Refused refused -> onRefused(journal, refused);
+      case Signed signed ->
+          persist(journal, List.of(signed.cast()), after -> signed.answer().run());
+      case Refused refused -> {
+        unanswered.remove(refused.payload());
+        yield persist(
+            journal,
+            List.of(refused.abandoned()),
+            after -> refused.replyTo().tell(refused.result()));
+      }
       case Sent(Payload payload) -> {
         unanswered.remove(payload);
         yield Effect().none();
@@ -259,67 +268,47 @@ public final class ChangeVoter
   }
 
   private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> castVote(
-      Journaled<ChangeEvent, ChangeVoterState> journal, Vote vote) {
-    ChangeVoterState state = withOwnDecisions(journal.state());
-    boolean isYes = vote.ballot() == Ballot.YES;
-    boolean repeatsYes = isYes && state.isSendingYes(vote.change());
+      Vote vote) {
     if (running.isEmpty() || ownKey().isEmpty()) {
-      return reply(
-          vote.replyTo(),
-          repeatsYes ? CommandResult.waitingFor("this node to open Alpha.") : notReadyResult());
+      return reply(vote.replyTo(), notReadyResult());
     }
     Running alpha = running.get();
     BallotCast cast =
         new BallotCast(alpha.chain(), vote.change(), ownKey().orElseThrow(), vote.ballot());
     Payload payload = new Payload.VoteOnChange(cast.id(), cast.ballot());
-    if (repeatsYes) {
-      return Effect().none().thenRun(() -> sendStanding(alpha, payload, vote.replyTo()));
-    }
     if (alpha.hasCounted(cast)) {
       return reply(vote.replyTo(), new CommandResult.Recorded(Optional.empty()));
     }
     Optional<Rejection> refused =
         checkDeadline(vote.deadline())
-            .or(() -> state.checkMaySend(cast, nextBlockContext(alpha.head()), alpha.state()))
+            .or(
+                () ->
+                    ChangeVoterState.findRejection(
+                        cast, nextBlockContext(alpha.head()), alpha.state()))
             .or(vote::objection);
     if (refused.isPresent()) {
       return reply(vote.replyTo(), new CommandResult.Refused(refused.get()));
     }
-    if (signer.isPresent()) {
-      ChangeProposal change = alpha.state().changes().get(cast.id()).orElseThrow();
-      var typed =
-          new SignerVotes.Typed(
-              alpha.head().chain(),
-              cast.id(),
-              change.createdAtHeight(),
-              cast.ballot(),
-              change.proposer().equals(cast.voter()),
-              Optional.empty());
-      signer
-          .get()
-          .cast(
-              typed,
-              alpha.pair(),
-              mempool ->
-                  new ChainPair.Submit(
-                      ChainKind.ALPHA, Draft.of(payload), vote.deadline(), Optional.of(mempool)),
-              vote.replyTo());
-      return Effect().none();
-    }
-    return persist(
-        journal,
-        List.of(cast),
-        after -> {
-          if (isYes) {
-            sendStanding(alpha, payload, vote.replyTo());
-          } else {
-            sendFirstAttempt(
-                alpha,
-                payload,
-                why -> new BallotAbandoned(alpha.chain(), cast.id(), why),
-                vote.replyTo());
-          }
-        });
+    ChangeProposal change = alpha.state().changes().get(cast.id()).orElseThrow();
+    var typed =
+        new SignerVotes.Typed(
+            alpha.head().chain(),
+            cast.id(),
+            change.createdAtHeight(),
+            cast.ballot(),
+            change.proposer().equals(cast.voter()),
+            Optional.empty());
+    signer
+        .orElseThrow()
+        .cast(
+            typed,
+            alpha.pair(),
+            mempool ->
+                new ChainPair.Submit(
+                    ChainKind.ALPHA, Draft.of(payload), vote.deadline(), Optional.of(mempool)),
+            vote.replyTo(),
+            answer -> new Signed(cast, answer));
+    return Effect().none();
   }
 
   private void sendStandingVotes(Running alpha, SignerMessage.Decisions decisions) {
@@ -373,21 +362,6 @@ public final class ChangeVoter
     return mempool -> new ChainPair.Submit(ChainKind.ALPHA, payload, Optional.of(mempool));
   }
 
-  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> onRefused(
-      Journaled<ChangeEvent, ChangeVoterState> journal, Refused refused) {
-    unanswered.remove(refused.payload());
-    // The event names no ballot, so it would give up a Yes that has followed a refused No.
-    boolean isReplacedByYes =
-        refused.payload() instanceof Payload.VoteOnChange vote
-            && withOwnDecisions(journal.state()).isSendingYes(vote.change());
-    return isReplacedByYes
-        ? reply(refused.replyTo(), refused.result())
-        : persist(
-            journal,
-            List.of(refused.abandoned()),
-            after -> refused.replyTo().tell(refused.result()));
-  }
-
   /** Sends what is not on chain yet. Only a node that has caught up can know what that is. */
   private void sendDueTransactions(ChangeVoterState state, Running alpha) {
     signer.ifPresent(
@@ -400,9 +374,6 @@ public final class ChangeVoter
     state.requests().stream()
         .filter(own -> own.chain().equals(alpha.chain()))
         .forEach(own -> due.add(new Payload.ProposeChange(own.change())));
-    state.ballots().values().stream()
-        .filter(own -> own.chain().equals(alpha.chain()))
-        .forEach(own -> due.add(new Payload.VoteOnChange(own.id(), own.ballot())));
     for (ChangeProposal open : alpha.state().changes().openChanges()) {
       if (!open.challenges().isEmpty()
           && ownKey()
@@ -435,9 +406,8 @@ public final class ChangeVoter
   }
 
   private ChangeVoterState withOwnDecisions(ChangeVoterState state) {
-    // With a remote signer, a journaled vote neither stands nor bars another.
-    return (signer.isPresent() ? state.withoutBallots() : state)
-        .withOnlyDecisionsOf(key -> environment.keys().filter(own -> own.holds(key)).isPresent());
+    return state.withOnlyDecisionsOf(
+        key -> environment.keys().filter(own -> own.holds(key)).isPresent());
   }
 
   private Optional<PublicKey> ownKey() {

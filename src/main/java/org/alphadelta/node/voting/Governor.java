@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Cid;
@@ -39,7 +38,6 @@ import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.governance.Ballot;
-import org.alphadelta.protocol.governance.CastBallot;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.governance.GovernanceSnapshot;
 import org.alphadelta.protocol.governance.Proposal;
@@ -79,12 +77,11 @@ public final class Governor
   /** The genesis pairs that this node serves, with their attestations. Sent after each change. */
   public record Served(Map<GenesisPairId, ServedGenesis> pairs) implements Command {}
 
-  /** The remote signer has reported the decisions on the open proposals of an Alpha chain. */
+  /** The signer has reported the decisions on the open proposals of an Alpha chain. */
   private record SignerAnswered(Hash chain, SignerMessage.Decisions decisions) implements Command {}
 
-  /** The mempool or the key has answered for a No or an Abstain. */
-  private record Attempted(Hash chain, Cast cast, Optional<CommandResult.Refused> refusal)
-      implements Command {}
+  /** The signer has signed a typed vote. {@code answer} tells the operator. */
+  private record Signed(Observe chain, Cast cast, Runnable answer) implements Command {}
 
   /** The genesis store has reported why the accounts of some open proposals are not stored. */
   private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
@@ -216,7 +213,12 @@ public final class Governor
         takePostponedYes().ifPresent(yes -> refuseVote(yes.cast(), yes.missing()));
         yield castVote(journal, cast, missing -> postponeYes(cast, missing));
       }
-      case Attempted attempted -> onAttempted(journal, attempted);
+      case Signed(Observe chain, Cast cast, Runnable answer) ->
+          recordSignedVotes(
+              journal,
+              chain,
+              List.of(new SignerMessage.StandingVote(cast.proposal(), cast.ballot(), true)),
+              after -> answer.run());
       case SignerAnswered answered -> onSignerAnswered(journal, answered);
       case YesDue due ->
           takePostponedYes()
@@ -266,9 +268,7 @@ public final class Governor
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
-    // With a remote signer, a journaled vote neither stands nor bars another.
-    GovernorState state =
-        withOwnDecisions(journal.state()).withOnlyDecisions(any -> signer.isEmpty());
+    GovernorState state = journal.state();
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isPresent() && tryAnswerRepeatedVote(state, chain, cast)) {
@@ -305,16 +305,9 @@ public final class Governor
             Optional.ofNullable(obstacles().get(cast.proposal())),
             attestations.checkSufficient(snapshot));
     return switch (state.decide(vote)) {
-      case GovernorDecision.Decided(List<GovernorEvent> events) when signer.isPresent() ->
-          persistWithDerivedEvents(
-              journal,
-              new GovernorDecision.Decided(
-                  events.stream()
-                      .filter(event -> !(event instanceof GovernorEvent.VoteCast))
-                      .toList()),
-              after -> castAtSigner(chain.get(), cast, Optional.empty()));
       case GovernorDecision.Decided decided ->
-          persistWithDerivedEvents(journal, decided, after -> sendVote(chain.get(), cast));
+          persistWithDerivedEvents(
+              journal, decided, after -> castAtSigner(chain.get(), cast, Optional.empty()));
       case GovernorDecision.Postponed(Rejection missing) -> {
         whenPostponed.accept(missing);
         yield Effect().none();
@@ -330,77 +323,24 @@ public final class Governor
   }
 
   /**
-   * Answers a vote that a block holds, or a Yes that this validator is still sending. Neither is a
-   * new decision, so nothing can refuse it.
+   * Answers a vote that a block holds. That is no new decision, so nothing can refuse it.
    *
    * @return false if the vote is no such repeat
    */
   private boolean tryAnswerRepeatedVote(GovernorState state, Optional<Observe> chain, Cast cast) {
-    Optional<CastBallot> counted =
+    Optional<CommandResult> counted =
         state
             .findCountedVote(cast.proposal(), duties.ownKeys())
             .filter(vote -> vote.ballot() == cast.ballot())
-            .filter(
-                vote ->
-                    vote.ballot() == Ballot.YES
-                        || state.ownVote(cast.proposal()).stream()
-                            .allMatch(own -> own.ballot() == vote.ballot()));
-    if (counted.isPresent()) {
-      CommandResult answer = new CommandResult.Accepted(counted.get().transaction());
-      if (signer.isEmpty() || cast.ballot() == Ballot.YES) {
-        cast.replyTo().tell(answer);
-      } else if (chain.isPresent() && !cast.deadline().hasPassed()) {
-        castAtSigner(chain.get(), cast, Optional.of(answer)); // it may hold a later vote
-      } else {
-        return false;
-      }
-    } else if (cast.ballot() != Ballot.YES
-        || !state.hasVotedYes(cast.proposal(), duties.ownKeys())) {
-      return false;
-    } else if (chain.isEmpty()) {
-      cast.replyTo().tell(CommandResult.waitingFor("this node to open the proposal's chain."));
-    } else if (hasUnsentYes(
-        state, chain.get().snapshot(), voterOn(chain.get().snapshot()), cast.proposal())) {
-      sendVote(chain.get(), cast);
+            .map(vote -> new CommandResult.Accepted(vote.transaction()));
+    if (counted.isPresent() && cast.ballot() == Ballot.YES) {
+      cast.replyTo().tell(counted.get());
+    } else if (counted.isPresent() && chain.isPresent() && !cast.deadline().hasPassed()) {
+      castAtSigner(chain.get(), cast, counted); // it may hold a later vote
     } else {
-      return false; // voting has ended without it
+      return false;
     }
     return true;
-  }
-
-  /** Submits a journaled vote. A Yes stands whatever the mempool says, because it is resent. */
-  private void sendVote(Observe chain, Cast cast) {
-    Payload vote = new Payload.CastVote(cast.proposal(), cast.ballot());
-    duties.recordSent(vote, chain.snapshot());
-    Function<ActorRef<CommandResult>, Submission> submission =
-        mempool -> new Submission(vote, Optional.of(mempool));
-    if (cast.ballot() == Ballot.YES) {
-      OperatorAnswers.sendStanding(context, chain.replyTo(), submission, cast.replyTo());
-    } else {
-      Hash genesis = chain.snapshot().alphaGenesisHash();
-      OperatorAnswers.sendOnce(
-          context,
-          chain.replyTo(),
-          submission,
-          cast.replyTo(),
-          refusal -> new Attempted(genesis, cast, refusal));
-    }
-  }
-
-  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> onAttempted(
-      Journaled<GovernorEvent, GovernorState> journal, Attempted attempted) {
-    if (attempted.refusal().isEmpty()) {
-      return Effect().none();
-    }
-    Cast cast = attempted.cast();
-    CommandResult.Refused refusal = attempted.refusal().get();
-    GovernorEvent abandoned =
-        new GovernorEvent.VoteAbandoned(
-            attempted.chain(),
-            cast.proposal(),
-            cast.ballot(),
-            OperatorAnswers.describeForJournal(refusal));
-    return persist(journal, List.of(abandoned), after -> cast.replyTo().tell(refusal));
   }
 
   private GovernorState withOwnDecisions(GovernorState state) {
@@ -437,21 +377,18 @@ public final class Governor
             typed,
             chain.replyTo(),
             mempool -> new Submission(vote, cast.deadline(), Optional.of(mempool)),
-            cast.replyTo());
+            cast.replyTo(),
+            answer -> new Signed(chain, cast, answer));
   }
 
   private void performDuties(GovernorState state, Observe chain) {
     GovernanceSnapshot snapshot = chain.snapshot();
-    if (signer.isPresent()) {
-      signer
-          .get()
-          .poll(
-              snapshot.pair().chain(ChainKind.ALPHA),
-              snapshot.state().openProposals().stream().map(Proposal::id).toList(),
-              decisions -> new SignerAnswered(snapshot.alphaGenesisHash(), decisions));
-    } else if (environment.validator().isPresent()) {
-      duties.resendJournaledDecisions(state, chain, voterOn(snapshot));
-    }
+    signer.ifPresent(
+        votes ->
+            votes.poll(
+                snapshot.pair().chain(ChainKind.ALPHA),
+                snapshot.state().openProposals().stream().map(Proposal::id).toList(),
+                decisions -> new SignerAnswered(snapshot.alphaGenesisHash(), decisions)));
     duties.notifyActors(state, snapshot);
   }
 
@@ -461,30 +398,35 @@ public final class Governor
     if (chain.isEmpty()) {
       return Effect().none();
     }
-    PublicKey self = voterOn(chain.get().snapshot());
+    return recordSignedVotes(
+        journal,
+        chain.get(),
+        answered.decisions().votes(),
+        after ->
+            duties.resendSignersDecisions(
+                after, chain.get(), voterOn(chain.get().snapshot()), answered.decisions()));
+  }
+
+  private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
+      recordSignedVotes(
+          Journaled<GovernorEvent, GovernorState> journal,
+          Observe chain,
+          List<SignerMessage.StandingVote> votes,
+          Consumer<GovernorState> then) {
     GovernorState state = withOwnDecisions(journal.state());
     List<GovernorEvent> events = new ArrayList<>();
-    for (SignerMessage.StandingVote vote : answered.decisions().votes()) {
+    for (SignerMessage.StandingVote vote : votes) {
       var signed =
           new GovernorCommand.RecordSignedVote(
-              answered.chain(), self, vote.proposal(), vote.ballot());
+              chain.snapshot().alphaGenesisHash(),
+              voterOn(chain.snapshot()),
+              vote.proposal(),
+              vote.ballot());
       if (vote.isSigned() && state.decide(signed) instanceof GovernorDecision.Decided decided) {
         events.addAll(decided.events());
       }
     }
-    return persistWithDerivedEvents(
-        journal,
-        new GovernorDecision.Decided(events),
-        after -> duties.resendSignersDecisions(after, chain.get(), self, answered.decisions()));
-  }
-
-  /** Returns whether a Yes is in the journal, but not on the chain yet. */
-  private static boolean hasUnsentYes(
-      GovernorState state, GovernanceSnapshot snapshot, PublicKey voter, Hash proposal) {
-    return state
-        .yesVotesToSend(snapshot.alphaGenesisHash(), snapshot.state(), voter, snapshot.height() + 1)
-        .stream()
-        .anyMatch(vote -> vote.proposal().equals(proposal));
+    return persistWithDerivedEvents(journal, new GovernorDecision.Decided(events), then);
   }
 
   private SortedMap<Hash, Rejection> obstacles() {

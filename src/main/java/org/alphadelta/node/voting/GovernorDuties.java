@@ -60,11 +60,6 @@ final class GovernorDuties {
     this.parameters = parameters;
   }
 
-  /** Notes that the operator's vote has just been submitted, so that no copy follows at once. */
-  void recordSent(Payload vote, GovernanceSnapshot chain) {
-    sent.recordSent(vote, chain.height());
-  }
-
   /**
    * Reports a new committee, and tells the upgrade actor which proposals this validator supports.
    */
@@ -153,18 +148,9 @@ final class GovernorDuties {
     links.genesisStore().tell(new GenesisStore.Fetch(cid, parameters.narrow()));
   }
 
-  /** Sends the Yes votes and readiness reports of a local key that are not on chain yet. */
-  void resendJournaledDecisions(GovernorState state, Observe chain, PublicKey self) {
-    GovernanceSnapshot snapshot = chain.snapshot();
-    state
-        .yesVotesToSend(snapshot.alphaGenesisHash(), snapshot.state(), self, snapshot.height() + 1)
-        .forEach(vote -> sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot())));
-    resendReadiness(state, chain, self, snapshot.height() + 1);
-  }
-
   /**
-   * Sends the votes that stand at a remote signer, and the readiness reports. The signer's height
-   * keeps a machine that is catching up from asking for signatures whose time has passed.
+   * Sends the votes that stand at the signer, and the readiness reports. The signer's height keeps
+   * a machine that is catching up from asking for signatures whose time has passed.
    */
   void resendSignersDecisions(
       GovernorState state, Observe chain, PublicKey self, SignerMessage.Decisions decisions) {

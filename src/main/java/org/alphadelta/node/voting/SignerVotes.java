@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -21,9 +22,9 @@ import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
 
 /**
- * Casts the votes of a validator whose key is at a signer. Other machines may use that signer too,
- * so it decides, and no journal does. A typed vote is one request for a signature. From then on,
- * every machine polls for the votes that stand, and sends those that the chain lacks.
+ * Casts a validator's votes. Its signer decides them, and the journal only records them. A typed
+ * vote is one request for a signature. From then on, every machine polls for the votes that stand,
+ * and sends those that the chain lacks.
  *
  * <p>All methods run inside the voting actor.
  *
@@ -45,7 +46,7 @@ final class SignerVotes<C> {
     this.signer = signer;
   }
 
-  /** Returns empty for a node with a local key, or with none. */
+  /** Returns empty for an observer. */
   static <C> Optional<SignerVotes<C>> of(ActorContext<C> context, NodeEnvironment environment) {
     return SignerChannels.of(environment.keys()).map(signer -> new SignerVotes<>(context, signer));
   }
@@ -80,12 +81,18 @@ final class SignerVotes<C> {
       boolean mayFollowYes,
       Optional<CommandResult> counted) {}
 
-  /** Takes a vote to the signer. If its outcome is unknown, the operator's request times out. */
+  /**
+   * Takes a vote to the signer. If its outcome is unknown, the operator's request times out.
+   *
+   * @param onSigned makes the message with which the actor journals a signed vote, and then answers
+   */
   <M> void cast(
       Typed vote,
       RecipientRef<M> chain,
       Function<ActorRef<CommandResult>, M> submission,
-      ActorRef<CommandResult> operator) {
+      ActorRef<CommandResult> operator,
+      Function<Runnable, C> onSigned) {
+    ActorRef<C> self = context.getSelf();
     Scheduler scheduler = context.getSystem().scheduler();
     var unused =
         findEarlyAnswer(vote)
@@ -100,7 +107,32 @@ final class SignerVotes<C> {
                                 OperatorAnswers.ATTEMPT_TIMEOUT,
                                 scheduler)
                             .thenCompose(result -> deriveAnswer(vote, result)))
-            .thenAccept(operator::tell);
+            .thenAccept(
+                result -> {
+                  if (result instanceof CommandResult.Refused) {
+                    operator.tell(result);
+                  } else {
+                    answerOnceJournaled(
+                        vote,
+                        () -> operator.tell(result),
+                        answer -> self.tell(onSigned.apply(answer)));
+                  }
+                });
+  }
+
+  private void answerOnceJournaled(Typed vote, Runnable answer, Consumer<Runnable> viaActor) {
+    var signed = new SignerMessage.StandingVote(vote.proposal(), vote.ballot(), true);
+    var unused =
+        signer
+            .fetchDecisions(vote.chain(), List.of(vote.proposal()))
+            .whenComplete(
+                (decided, away) -> {
+                  if (decided != null && decided.votes().contains(signed)) {
+                    viaActor.accept(answer);
+                  } else {
+                    answer.run();
+                  }
+                });
   }
 
   /** A repeated No revokes a Yes too, and is signed again if another vote has followed it. */

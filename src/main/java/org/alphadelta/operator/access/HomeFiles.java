@@ -10,6 +10,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -29,9 +30,12 @@ import org.alphadelta.node.config.PinFile;
 import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
+import org.alphadelta.signer.serve.HomeSigner;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.FileTree;
@@ -41,7 +45,6 @@ import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
 public final class HomeFiles {
@@ -178,13 +181,25 @@ public final class HomeFiles {
     return KeyFile.read(config.nodeKeyFile(), Passphrase.read(config.passphraseFile()));
   }
 
-  /** Returns the origin of the signing state, or empty unless this home is its owner. */
-  public static Optional<SigningOrigin> findSigningOrigin(NodeConfig config) {
-    HomeLayout home = config.home();
+  /** Returns the signing state, or empty unless it is in this home's {@code signing/}. */
+  public static Optional<HomeSigning> findHomeSigning(NodeConfig config) {
     boolean owns = config.role() == NodeConfig.NodeRole.VALIDATOR && !config.hasSigner();
-    return home.validatorId()
+    return config
+        .home()
+        .validatorId()
         .filter(any -> owns)
-        .map(id -> new SigningOrigin(new FileDisk(), home, id));
+        .map(id -> homeSigning(new FileDisk(), config.home(), id));
+  }
+
+  /** Returns the state of a validator in a home, which may lack its keys. */
+  public static HomeSigning homeSigning(Disk disk, HomeLayout home, ValidatorId validator) {
+    return new HomeSigning(
+        disk,
+        home,
+        Stream.concat(
+                Stream.of(validator.firstKey()), home.validatorKeyFiles().readPublicKeys().stream())
+            .distinct()
+            .toList());
   }
 
   private static void requireSigningNotBlocked(NodeConfig config) {
@@ -205,7 +220,8 @@ public final class HomeFiles {
    * Loads the keys of a node that starts, which can rotate them. Fails like {@link
    * #readValidatorKeys}.
    */
-  public static ValidatorKeys loadRotatableKeys(NodeConfig config) throws KeyFileException {
+  public static ValidatorKeys loadRotatableKeys(NodeConfig config, HomeSigner signer)
+      throws KeyFileException {
     requireSigningNotBlocked(config);
     return config
         .home()
@@ -213,7 +229,8 @@ public final class HomeFiles {
         .load(
             config.passphraseFile(),
             new SecureRandom(),
-            (file, list) -> AtomicFile.ownerOnly(file).replace(list));
+            (file, list) -> AtomicFile.ownerOnly(file).replace(list),
+            signer::guard);
   }
 
   /**

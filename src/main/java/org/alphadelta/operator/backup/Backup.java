@@ -19,6 +19,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -33,7 +35,6 @@ import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * Creates a backup: it copies the home to a scratch directory, checks the copy, and gives it its
@@ -64,7 +65,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
           "A node with a signer needs no ticket. Leave out --move-to, and restore the backup on the new machine. If the home has a folder signer/, move that too, and leave no copy.");
     }
     hold.requireNoPendingMove();
-    signingHistoryCompleteMarker().requireAllSignaturesKnown();
+    signingState().requireMaySign();
     if (!hold.retiredMarker().readLines().equals(origin.moveTo().stream().toList())) {
       hold.requireNotRetired();
     }
@@ -167,8 +168,8 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     SyncedFiles.sync(path);
   }
 
-  private SigningOrigin signingHistoryCompleteMarker() {
-    return new SigningOrigin(new FileDisk(), home, origin.validator().orElseThrow());
+  private HomeSigning signingState() {
+    return HomeFiles.homeSigning(new FileDisk(), home, origin.validator().orElseThrow());
   }
 
   private void markHomeRetired(String ticket) {
@@ -179,8 +180,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   private void copyUntilConsistent(OnlineCopy cut) throws IOException {
     HomeLayout copy = cut.to();
     if (origin.moveTo().isPresent()) {
-      signingHistoryCompleteMarker()
-          .copySuspendedTo(copy); // suspended, until a restore finds the ticket
+      signingState().copySuspendedTo(copy); // suspended, until a restore finds the ticket
     }
     List<Finding> findings = copyAndCheck(cut);
     List<Finding> before = List.of();

@@ -37,7 +37,7 @@ final class Contents {
       Pattern.compile(
           "(archive/)?("
               + "config/([^/]+\\.conf|pins\\.json)"
-              + "|signing/(journal\\.(anchor|pending)|origin|stopped|[^/]+\\.(state|slot)|certificates/[^/]+)"
+              + "|signing/(journal\\.(anchor|pending)|origin|validator|stopped|[^/]+\\.(state|slot)|certificates/[^/]+)"
               + "|(journal|mempool|params|state)/[^/]+"
               + "|chains/(current|[^/]+/(genesis\\.pair|attestations|dropped))"
               + "|chains/[^/]+/(alpha|delta)/(consensus\\.log|blocks/(pages/)?[^/]+)"

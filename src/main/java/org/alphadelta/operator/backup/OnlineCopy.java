@@ -123,7 +123,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   /** Leaves out what other steps write. */
   private boolean needsNoSpecialCopyStep(String file) {
     return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
-        && !file.equals("signing/origin");
+        && !file.matches("signing/(origin|validator)");
   }
 
   /** A file that the node's configuration does not include may hold another program's secrets. */

@@ -24,7 +24,9 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.node.home.JournalRepair;
 import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.runtime.PendingEvents;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -43,7 +45,6 @@ import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.signing.FileSignState;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * A restore that has been checked and has not yet changed anything.
@@ -237,8 +238,8 @@ public final class Restore {
       writePendingRestoreEvent(note);
       if (outcome() == Outcome.MOVED) {
         hold.retiredMarker().clear();
-        new SigningOrigin(disk, home, backup.manifest().origin().validator().orElseThrow())
-            .clearSuspended();
+        HomeFiles.homeSigning(disk, home, backup.manifest().origin().validator().orElseThrow())
+            .resume();
       }
       if (outcome() != Outcome.HELD) {
         hold.pendingMoveMarker().clear();
@@ -286,7 +287,7 @@ public final class Restore {
     if (!repeated) {
       hold.restoringMarker().set(note.toLines());
     }
-    new FileTree(disk, home.signingOriginFile()).delete();
+    HomeSigning.forget(disk, home);
     for (Path old : listExistingData()) {
       if (repeated) {
         new FileTree(disk, old).delete();

@@ -29,8 +29,11 @@ import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.signer.serve.Approvals;
+import org.alphadelta.signer.serve.HomeSigner;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.signer.serve.Permission;
 import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.snapshot.StateFiles;
 import org.alphadelta.storage.disk.Disk;
@@ -42,6 +45,7 @@ import org.alphadelta.storage.genesis.CachedGenesis;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.genesis.GenesisCache;
 import org.alphadelta.storage.signing.AttestationSlot;
+import org.alphadelta.storage.signing.HomeStates;
 import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
@@ -111,23 +115,20 @@ public final class GenesisImporter {
         HomeFiles.createFile(
             existing.pins(), PinFile.format(pins.withGenesisIfAbsent(pair.id())), false);
       }
-      Optional<ValidatorId> signer = validator;
-      if (signer.isPresent() && !tryCreateSignStates(config, pair.id(), signer.get())) {
-        signer = Optional.empty();
-      }
       if (isOfUpgrade(pair)) {
         shell.printNote(
             "note: the node will use this genesis once its peers prove the upgrade. A governor attests it then.");
       }
       Optional<Role> role = validator.flatMap(id -> findRole(existing, pair, id));
-      boolean attests =
-          !isOfUpgrade(pair) && signer.isPresent() && role.equals(Optional.of(Role.GOVERNOR));
+      boolean attests = !isOfUpgrade(pair) && role.equals(Optional.of(Role.GOVERNOR));
+      Optional<HomeSigning> own = HomeFiles.findHomeSigning(config);
       Optional<SignedAttestation> attestation =
-          attests && !config.hasSigner()
-              ? HomeFiles.readValidatorKeys(config)
-                  .findSignerIn(pair.committee())
-                  .flatMap(key -> attest(existing, pair, key))
-              : Optional.empty();
+          own.isPresent() ? startSigning(config, own.get(), pair, attests) : Optional.empty();
+      if (config.hasSigner()) {
+        var unused =
+            new HomeStates.Stubs(disk, existing, validator.orElseThrow())
+                .tryCreate(pair.id(), false);
+      }
       if (config.hasBuiltInSigner() && !isOfUpgrade(pair)) {
         Approvals.recordCommand(
             SignerHome.of(existing.builtInSigner()), Permission.forGenesis(pair.id()));
@@ -240,25 +241,26 @@ public final class GenesisImporter {
         && new CertificateStore(disk, layout).readAll().isEmpty();
   }
 
-  /**
-   * Returns whether the validator may sign on the pair. A key from elsewhere must be recovered
-   * first.
-   */
-  private boolean tryCreateSignStates(
-      NodeConfig config, GenesisPairId pair, ValidatorId validator) {
+  /** Creates the signing states, and attests. A key from elsewhere must be recovered first. */
+  private Optional<SignedAttestation> startSigning(
+      NodeConfig config, HomeSigning state, GenesisPair pair, boolean attests)
+      throws KeyFileException {
     HomeLayout layout = config.home();
-    SigningOrigin origin = new SigningOrigin(disk, layout, validator);
-    if (!config.hasSigner()
-        && !origin.knowsAllSignatures()
-        && !disk.exists(layout.genesisCache())) {
-      shell.printNote("note: " + SigningOrigin.recoveryAdvice(origin.home()));
-      return false;
+    if (!state.readHistory().knowsAllSignatures() && !disk.exists(layout.genesisCache())) {
+      shell.printNote("note: " + SigningOrigin.recoveryAdvice(layout));
+      return Optional.empty();
     }
-    HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
-    if (!origin.tryInitializeNodeStates(pair, config.hasSigner())) {
-      throw OperatorError.safetyStop(origin.recoveryAdvice(pair));
+    state.requireMaySign();
+    try (HomeSigner signer = new HomeSigner(state)) {
+      if (!signer.tryCreate(pair.id(), new ChainDirectory(disk, layout, pair.id()).exists())) {
+        throw OperatorError.safetyStop(SigningOrigin.recoveryAdvice(layout, pair.id()));
+      }
+      return attests
+          ? HomeFiles.readValidatorKeys(config)
+              .findSignerIn(pair.committee())
+              .flatMap(key -> attest(layout, pair, signer.guard(key)))
+          : Optional.empty();
     }
-    return true;
   }
 
   private Optional<SignedAttestation> attest(

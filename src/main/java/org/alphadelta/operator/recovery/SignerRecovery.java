@@ -40,10 +40,14 @@ import org.alphadelta.protocol.governance.Progression;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.HomeView;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.signing.Recovery;
 import org.alphadelta.storage.signing.SigningHold;
+import org.alphadelta.storage.signing.StateClaim;
 
 /**
  * Lets a validator sign again after its signing state was lost or restored (ADR 131). {@link
@@ -117,6 +121,28 @@ public final class SignerRecovery {
     return runRequestedRecovery(StateOwner.of(config.home()), Optional.of(config));
   }
 
+  /**
+   * Makes a copy the original, with all its locks. Returns false if it is no copy.
+   *
+   * @param confirmation receives a warning first, and throws to cancel
+   */
+  @SuppressWarnings("try") // the lock is only held
+  public static boolean adoptCopy(Path directory, Consumer<String> confirmation) {
+    SignerHome signer = SignerHome.locate(directory);
+    HomeLayout home = signer.exists() ? signer.layout() : HomeFiles.requireHome(directory);
+    try (HomeLock lock = HomeFiles.lock(home)) {
+      StateClaim claim = new StateClaim(new FileDisk(), home);
+      boolean isCopy = claim.isCopy();
+      if (isCopy) {
+        confirmation.accept(
+            "If the original has signed since this copy was made, or ever runs again, the validator will sign twice, which can fork the chain.");
+        claim.renew();
+        new FormatFile(home).raiseToCurrent(new FileDisk());
+      }
+      return isCopy;
+    }
+  }
+
   /** {@code node} is present if the owner is the home of a node. */
   private Result runRequestedRecovery(StateOwner owner, Optional<NodeConfig> node)
       throws IOException, ConfigException, InterruptedException {
@@ -181,7 +207,7 @@ public final class SignerRecovery {
         owner,
         recovery,
         "That is where its records end. If it has signed since, it will sign those heights twice, which can fork the chain.");
-    owner.applyRecovery(recovery);
+    owner.applyRecovery(recovery, List.of());
   }
 
   private void recoverFromNodes(StateOwner owner, Optional<NodeConfig> node)
@@ -222,8 +248,9 @@ public final class SignerRecovery {
         .orElseGet(() -> WayForward.describeManualSteps(heights))
         .forEach(note -> context.shell().printNote("note: " + note));
     confirmRecovery(owner, recovery, "This cannot be undone.");
-    way.ifPresent(one -> one.store(owner.origin().disk(), owner.origin().home()));
-    owner.applyRecovery(recovery, heights, tips);
+    way.ifPresent(one -> one.store(new FileDisk(), owner.home()));
+    owner.applyRecovery(
+        recovery, node.isPresent() ? List.of() : owner.selectCommittees(heights, tips));
   }
 
   /** Returns the follow policy with which the node of a home will start. */
@@ -231,12 +258,12 @@ public final class SignerRecovery {
     return new FollowPolicy(
         new FollowRule(
             node.settings().get(ConfigKeys.GENESIS_FOLLOW) == NodeConfig.Follow.SUCCESSION,
-            Optional.of(owner.origin().validator()),
+            Optional.of(owner.validator()),
             context::canRun,
             false),
         Optional.of(new ValidatorKeys(owner.keys().stream().map(MissingKey::new).toList())),
         pins,
-        new ChainPointer(owner.origin().disk(), node.home()).readIfIntact());
+        new ChainPointer(new FileDisk(), node.home()).readIfIntact());
   }
 
   private Path pinFile() {
@@ -296,9 +323,8 @@ public final class SignerRecovery {
    * The keys that 'adn init' has made a moment ago are a mistake. Those of an applicant are not.
    */
   private void failOrWarnNotValidator(StateOwner owner, GenesisPairId pair) {
-    String found = owner.origin().validator().brief() + " is not a validator of " + pair + ".";
-    if (owner.readHistory().knowsAllSignatures()
-        || !SignStates.readAll(owner.origin().home()).isEmpty()) {
+    String found = owner.validator().brief() + " is not a validator of " + pair + ".";
+    if (owner.readHistory().knowsAllSignatures() || !SignStates.readAll(owner.home()).isEmpty()) {
       throw OperatorError.no(found + " Restore the keys from your backup first.");
     }
     context.shell().printNote("note: " + found);
@@ -354,8 +380,8 @@ public final class SignerRecovery {
   /** A signer's directory was converted when its state was opened. */
   private void confirmAndConvert(StateOwner owner, String warning) {
     confirmation.accept(warning);
-    if (owner instanceof StateOwner.InHome) {
-      HomeFiles.convert(owner.origin().home(), context.shell());
+    if (owner.nodeLock().isPresent()) {
+      HomeFiles.convert(owner.home(), context.shell());
     }
   }
 }

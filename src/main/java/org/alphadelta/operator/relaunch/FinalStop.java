@@ -30,6 +30,7 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.genesis.StopReport.ChainEnd;
 import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.StateMaintenance;
 import org.alphadelta.signer.serve.StateStore;
@@ -40,9 +41,8 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
 import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.SigningHistory;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
+import org.alphadelta.storage.signing.StateClaim;
 
 /**
  * Ends a validator's signing for good, and then makes the {@link StopReport} that a relaunch needs
@@ -105,7 +105,13 @@ public final class FinalStop {
         votes.add(state);
         ends.add(
             votes.buildSignedStopReportEntry(
-                state.chain(), selectKeysIfVotesComplete(stopped.history(), state, votes, keys)));
+                state.chain(),
+                selectKeysIfVotesComplete(
+                    stopped.history().knowsAllSignatures()
+                        && signer.findClaim().filter(StateClaim::isCopy).isEmpty(),
+                    state,
+                    votes,
+                    keys)));
       }
       return new Result(new StopReport(ends, false), List.of());
     }
@@ -126,7 +132,7 @@ public final class FinalStop {
         throw OperatorError.no(
             layout.root() + " has no chains. Give the home of the old network's node.");
       }
-      Optional<SigningOrigin> origin = HomeFiles.findSigningOrigin(config);
+      Optional<HomeSigning> origin = HomeFiles.findHomeSigning(config);
       List<Signer> keys =
           origin.isEmpty() || config.home().validatorKeyFiles().listExistingFiles().isEmpty()
               ? List.of()
@@ -134,7 +140,7 @@ public final class FinalStop {
                   .filter(key -> !(key instanceof MissingKey))
                   .toList();
       List<PublicKey> own = HomeFiles.readPublicKeys(config);
-      List<SignRecord> states = confirmAndStopSigning(layout);
+      List<SignRecord> states = confirmAndStopSigning(layout, origin);
       if (config.hasBuiltInSigner()) {
         try (StateStore store = SignerHome.of(layout.builtInSigner()).openState()) {
           StateMaintenance.stopForGood(store);
@@ -162,7 +168,11 @@ public final class FinalStop {
                               state.map(
                                   one ->
                                       selectKeysIfVotesComplete(
-                                          known.readHistory(), one, votes, keys)))
+                                          known.readHistory().knowsAllSignatures()
+                                              && !known.claim().isCopy(),
+                                          one,
+                                          votes,
+                                          keys)))
                       .orElse(List.of())));
           stored.add(votes.split().or(votes::head).orElse(new BlockId(0, chain.genesis())));
           noteIfBlocksAfterSplit(chain, votes);
@@ -201,10 +211,15 @@ public final class FinalStop {
   }
 
   /** Asks, stops all signing durably, and returns the signing states. */
-  private List<SignRecord> confirmAndStopSigning(HomeLayout layout) {
+  private List<SignRecord> confirmAndStopSigning(HomeLayout layout, Optional<HomeSigning> own) {
     List<SignRecord> states = List.copyOf(SignStates.readAll(layout).values());
     confirmStop(layout);
     SigningHold.of(layout).stoppedMarker().set(List.of());
+    if (own.isPresent()) {
+      try (StateStore store = own.get().open()) {
+        return StateMaintenance.stopForGood(store).records();
+      }
+    }
     states.forEach(
         state -> FileSignState.overwrite(new FileDisk(), layout, state.withLastSignableHeight(0)));
     return states;
@@ -212,10 +227,10 @@ public final class FinalStop {
 
   /** Keys may declare that the report has all their precommits only if none can be forgotten. */
   private List<Signer> selectKeysIfVotesComplete(
-      SigningHistory history, SignRecord state, LastVotes votes, List<Signer> keys) {
+      boolean isNewest, SignRecord state, LastVotes votes, List<Signer> keys) {
     long height = state.watermark().height();
     boolean isWhole =
-        history.knowsAllSignatures()
+        isNewest
             && !state.isRemoteSignerStub()
             && (height <= votes.finalHeight() || votes.hasAllOwnVotes(state));
     if (!isWhole) {
@@ -223,7 +238,7 @@ public final class FinalStop {
           .shell()
           .printNote(
               lenientFormat(
-                  "note: after a restore or a recovery, this validator's last precommits on %s are unknown. That part of the report is unsigned, so collect the reports of more nodes.",
+                  "note: after a restore or a recovery, and in a copy, this validator's last precommits on %s are unknown. That part of the report is unsigned, so collect the reports of more nodes.",
                   state.chain()));
     }
     return isWhole ? keys : List.of();

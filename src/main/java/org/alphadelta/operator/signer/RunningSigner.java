@@ -31,6 +31,7 @@ public final class RunningSigner implements AutoCloseable {
   private final KeyLoader loader;
   private final SigningService service;
   private final KeyPair linkKey;
+  private final Runnable releaseClaim;
   private final List<NodeDialer> dialers = new ArrayList<>();
   private final CompletableFuture<Exception> failure = new CompletableFuture<>();
   private final Thread poller =
@@ -52,6 +53,10 @@ public final class RunningSigner implements AutoCloseable {
       this.linkKey = home.readLinkKey();
       this.tried = home.readSettings().keys();
       loadKey(tried.getLast());
+      this.releaseClaim =
+          home.findClaim()
+              .map(claim -> claim.take(home.readState().maySignBlocks()))
+              .orElse(() -> {});
     } catch (KeyFileException | RuntimeException unusable) {
       service.close();
       throw unusable;
@@ -123,6 +128,7 @@ public final class RunningSigner implements AutoCloseable {
       dialer.close();
     }
     Uninterruptibles.joinUninterruptibly(poller);
+    releaseClaim.run();
     service.close();
   }
 }

@@ -27,9 +27,12 @@ import org.alphadelta.operator.access.OperatorShell;
 import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.signer.serve.StateMaintenance;
 import org.alphadelta.signer.serve.StateSharing;
+import org.alphadelta.signer.serve.StateStore;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
@@ -138,10 +141,10 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
     HomeLayout layout = node.home();
     try (HomeLock lock = HomeFiles.lock(node.home())) {
       List<Signer> pairs = HomeFiles.readValidatorKeys(node).all();
-      List<SigningFolder.Entry> signed = requireMovableState(layout);
-      var origin =
-          new SigningOrigin(home.disk(), layout, new ValidatorId(pairs.getFirst().publicKey()));
-      origin.requireAllSignaturesKnown();
+      requireMovableState(layout);
+      var state =
+          new HomeSigning(home.disk(), layout, pairs.stream().map(Signer::publicKey).toList());
+      state.requireMaySign();
       if (given.isPresent()
           && pairs.stream().noneMatch(pair -> pair.publicKey().equals(given.get().publicKey()))) {
         throw OperatorError.usage(
@@ -157,28 +160,29 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
         boolean isGiven = given.filter(key -> key.publicKey().equals(pair.publicKey())).isPresent();
         keys.add(isGiven ? given.orElseThrow() : loader.store(pair));
       }
-      copySigningStateAndCommittees(layout, signed, home);
-      SigningOrigin moved = origin.copySuspendedTo(home.layout());
+      state.copySuspendedTo(home.layout());
+      copySigningStateAndCommittees(layout, home);
       SignerSettings settings = new SignerSettings(HomeFiles.readCurrentNetwork(node), keys);
       home.write(settings);
-      origin.deleteFile();
-      moved.clearSuspended();
+      HomeSigning.forget(home.disk(), layout);
+      try (StateStore moved = home.openState()) {
+        StateMaintenance.resume(moved);
+      }
       SignStates.readAll(layout)
           .values()
           .forEach(
-              state -> FileSignState.overwrite(home.disk(), layout, state.toRemoteSignerStub()));
+              record -> FileSignState.overwrite(home.disk(), layout, record.toRemoteSignerStub()));
 
       new AtomicFile(home.disk(), PublicKeyFile.pathFor(layout.validatorKey()))
           .replace(Bytes.utf8(PublicKeyFile.format(settings.publicKeys())));
       deleteKeys(home.disk(), layout.validatorKeyFiles(), settings);
     }
-    home.openState().close(); // turns the copied files into the first state
   }
 
   /** The newest committees come along, so that keys that have left cannot mislead the signer. */
-  private static void copySigningStateAndCommittees(
-      HomeLayout node, List<SigningFolder.Entry> signed, SignerHome to) throws IOException {
-    for (SigningFolder.Entry entry : signed) {
+  private static void copySigningStateAndCommittees(HomeLayout node, SignerHome to)
+      throws IOException {
+    for (SigningFolder.State entry : new SigningFolder(node).readStates()) {
       new AtomicFile(to.disk(), to.layout().signing().resolve(entry.path().getFileName()))
           .replace(Bytes.of(Files.readAllBytes(entry.path())));
     }
@@ -203,7 +207,7 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
     new FileTree(disk, files.first()).delete();
   }
 
-  private static List<SigningFolder.Entry> requireMovableState(HomeLayout layout) {
+  private static void requireMovableState(HomeLayout layout) {
     SigningFolder folder = new SigningFolder(layout);
     List<SigningFolder.Entry> entries =
         Stream.concat(folder.readEntries().stream(), folder.findMissingStates().stream()).toList();
@@ -212,6 +216,5 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
         throw damaged.damage();
       }
     }
-    return entries;
   }
 }

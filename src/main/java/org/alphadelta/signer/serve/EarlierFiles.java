@@ -4,8 +4,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
@@ -13,48 +15,59 @@ import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.conversion.PermissionFolders;
 import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.signing.SigningFolder;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
- * The files from which a directory gets its first {@link ValidatorState}: a {@code signing/} like
- * that of a node, which {@code adn signer init} writes, and the {@link PermissionFolders}, if there
- * are any. Without those files, the state knows nothing and needs a recovery.
+ * The files from which a directory gets its first {@link ValidatorState}: the origin, the states
+ * and the attestations in {@code signing/}, and the {@link PermissionFolders} or the journal.
+ * Without those files, the state knows nothing and needs a recovery.
  */
 final class EarlierFiles {
   private EarlierFiles() {}
 
   /** Writes nothing. Throws {@code StoreDamage} if a file in {@code signing/} is damaged. */
-  static ValidatorState read(SignerHome home) {
-    SignerSettings settings = home.readSettings();
+  static ValidatorState readSigner(SignerHome home) {
+    return read(
+        home.layout(), home.readSettings().publicKeys(), next -> readPermissions(home, next));
+  }
+
+  /** Like {@link #readSigner}, for a node's home, whose journal has decided the votes. */
+  static ValidatorState readNodeHome(HomeLayout home, List<PublicKey> keys) {
+    return read(home, keys, next -> JournaledVotes.addTo(next, home));
+  }
+
+  private static ValidatorState read(
+      HomeLayout home, List<PublicKey> keys, Consumer<ValidatorState.Draft> addDecisions) {
+    ValidatorId validator = new ValidatorId(keys.getFirst());
     List<SignRecord> records = new ArrayList<>();
     List<SignedAttestation> attestations = new ArrayList<>();
-    for (SigningFolder.Entry entry : new SigningFolder(home.layout()).readEntries()) {
+    for (SigningFolder.Entry entry : new SigningFolder(home).readEntries()) {
       switch (entry) {
         case SigningFolder.State state -> records.add(state.record());
         case SigningFolder.Attested attested -> attestations.add(attested.attestation());
         case SigningFolder.Damaged damaged -> throw damaged.damage();
       }
     }
-    records.removeIf(record -> !record.validator().equals(settings.identity()));
-    attestations.removeIf(one -> !settings.publicKeys().contains(one.attestation().governor()));
+    records.removeIf(record -> !record.validator().equals(validator));
+    attestations.removeIf(one -> !keys.contains(one.attestation().governor()));
     ValidatorState state =
-        ValidatorState.unknown(settings.identity())
+        ValidatorState.unknown(validator)
             .edit(
                 next -> {
-                  next.keys.addAll(settings.publicKeys());
+                  next.keys.addAll(keys);
                   next.history =
-                      new SigningOrigin(new ReadOnlyDisk(), home.layout(), settings.identity())
-                          .readHistory();
+                      new SigningOrigin(new ReadOnlyDisk(), home, validator).readHistory();
                   next.stopped =
-                      SigningHold.of(home.layout()).stoppedMarker().isSet()
+                      SigningHold.of(home).stoppedMarker().isSet()
                           || records.stream()
                               .anyMatch(record -> record.lastHeight().equals(Optional.of(0L)));
                   records.forEach(record -> next.chains.add(record.chain()));
                   next.attestations.addAll(attestations);
-                  readPermissions(home, next);
+                  addDecisions.accept(next);
                 });
     for (SignRecord record : records) {
       state = state.withServedIfKnown(record, List.of());
@@ -82,19 +95,9 @@ final class EarlierFiles {
                 signed
                     .read(id)
                     .or(() -> used.read(id).map(Approved::permission))
-                    .orElseGet(() -> damagedYes(id)))
+                    .orElseGet(() -> Permission.forSignedYes(id, "A Yes whose file was damaged.")))
         .filter(Permission::isAnyYes)
         .forEach(yes -> next.signed.put(yes.id(), yes));
-  }
-
-  private static Permission damagedYes(Hash id) {
-    return new Permission(
-        id,
-        "A Yes whose file was damaged.",
-        Optional.empty(),
-        Optional.empty(),
-        true,
-        Optional.empty());
   }
 
   /** Skips damaged files, for folders in which a missing file allows no signature. */
@@ -104,12 +107,15 @@ final class EarlierFiles {
     return files.ids().stream().flatMap(id -> files.read(id).stream());
   }
 
-  /** The origin goes first, so that the rest can never pass for a whole state. */
+  /**
+   * The origin goes first, so that the rest can never pass for a whole state. A node serves the
+   * attestations in its home, so those stay.
+   */
   static void delete(SignerHome home) {
     Path signing = home.layout().signing();
     List<Path> paths = new ArrayList<>(List.of(home.layout().signingOriginFile()));
     home.disk()
-        .list(signing, name -> name.endsWith(".slot"))
+        .list(signing, name -> name.endsWith(".slot") && home.exists())
         .forEach(name -> paths.add(signing.resolve(name)));
     paths.forEach(path -> new FileTree(home.disk(), path).delete());
   }

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
@@ -28,10 +29,12 @@ import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.signing.SigningFolder;
+import org.alphadelta.storage.signing.StateClaim;
 
 /**
  * A signer's state in its folder {@code signing/}.
@@ -67,7 +70,12 @@ final class FileStateStore implements StateStore {
 
   private final SignerHome home;
   private final ValidatorId validator;
-  private final Optional<HomeLock> directoryLock;
+  private final Optional<Runnable> unlock;
+  private final Supplier<ValidatorState> first;
+
+  /** Converts the directory before the first commit, and then does nothing. */
+  private volatile Runnable beforeCommit = () -> {};
+
   private final Map<ChainId, Lock> chainLocks = new ConcurrentHashMap<>();
   private final Map<ChainId, ChainFiles> chainFiles = new ConcurrentHashMap<>();
 
@@ -80,10 +88,38 @@ final class FileStateStore implements StateStore {
   /** After a failed write, nobody knows what the files hold. */
   private volatile Optional<RuntimeException> failure = Optional.empty();
 
-  private FileStateStore(SignerHome home, ValidatorId validator, Optional<HomeLock> directoryLock) {
+  /** {@code unlock} is present if this process has locked the directory. */
+  private FileStateStore(
+      SignerHome home,
+      ValidatorId validator,
+      Optional<Runnable> unlock,
+      Supplier<ValidatorState> first) {
     this.home = home;
     this.validator = validator;
-    this.directoryLock = directoryLock;
+    this.unlock = unlock;
+    this.first = first;
+  }
+
+  private FileStateStore(SignerHome home, Optional<Runnable> unlock) {
+    this(home, home.readSettings().identity(), unlock, () -> EarlierFiles.readSigner(home));
+  }
+
+  /**
+   * Opens the state in the home of a node, which the caller has locked. Nothing is written before
+   * the first commit, so the earlier release can still open a home whose start is refused.
+   *
+   * @param first builds the state of a home that has none for this validator
+   */
+  static FileStateStore inNodeHome(
+      SignerHome home, ValidatorId validator, Supplier<ValidatorState> first) {
+    var store = new FileStateStore(home, validator, Optional.of(() -> {}), first);
+    store.beforeCommit =
+        () -> {
+          Conversion.ofHome(home.disk(), home.layout()).run();
+          store.completeValidatorFile();
+          store.beforeCommit = () -> {};
+        };
+    return store;
   }
 
   /** Locks the directory, converts earlier files, and finishes an interrupted commit. */
@@ -93,7 +129,7 @@ final class FileStateStore implements StateStore {
 
   /** Like {@link #open(SignerHome)}, and takes over the directory's lock. */
   static FileStateStore open(SignerHome home, HomeLock lock) {
-    var store = new FileStateStore(home, home.readSettings().identity(), Optional.of(lock));
+    var store = new FileStateStore(home, Optional.of(lock::close));
     try {
       store.prepareFiles();
       return store;
@@ -105,11 +141,17 @@ final class FileStateStore implements StateStore {
 
   /** Returns a store that works beside a running signer. It offers no chain's state. */
   static FileStateStore besideSigner(SignerHome home) {
-    return new FileStateStore(home, home.readSettings().identity(), Optional.empty());
+    return new FileStateStore(home, Optional.empty());
   }
 
   static boolean exists(SignerHome home) {
     return home.disk().exists(path(home));
+  }
+
+  /** Creates the file {@code validator} of a directory that no process uses. */
+  static void writeValidator(Disk disk, HomeLayout home, ValidatorState state) {
+    new CheckedFile(disk, home.validatorState(), ValidatorState.MAX_BYTES)
+        .replace(new Content(state, List.of()).canonical());
   }
 
   /** Deletes a state that is kept elsewhere now. It {@link #exists} until nothing else is left. */
@@ -118,6 +160,7 @@ final class FileStateStore implements StateStore {
     home.disk()
         .list(folder, name -> name.endsWith(".state") || name.endsWith(".committee"))
         .forEach(name -> new FileTree(home.disk(), folder.resolve(name)).delete());
+    new StateClaim(home.disk(), home.layout()).delete();
     new FileTree(home.disk(), path(home)).delete();
   }
 
@@ -160,7 +203,7 @@ final class FileStateStore implements StateStore {
 
   /** Writes the file of a new signer, or finishes an interrupted commit. */
   private void completeValidatorFile() {
-    boolean exists = home.disk().exists(path(home));
+    boolean exists = readFile().isPresent();
     Content found = readContent();
     boolean isReady =
         exists && found.equals(new Content(withChainsOnDisk(found.validator()), List.of()));
@@ -210,6 +253,7 @@ final class FileStateStore implements StateStore {
 
   @Override
   public boolean commit(Reads reads, Writes writes) {
+    beforeCommit.run();
     List<Lock> locks =
         reads.chains().keySet().stream()
             .sorted(Comparator.comparing(chain -> chain.canonical().hex()))
@@ -271,10 +315,20 @@ final class FileStateStore implements StateStore {
   }
 
   private Content readContent() {
-    return file(ReadOnlyDisk.unbuffered())
-        .readOrThrow()
-        .map(this::decode)
-        .orElseGet(this::readEarlierFiles);
+    return readFile().orElseGet(this::readEarlierFiles);
+  }
+
+  /** A node's home may get another key. The state of the last one then counts for nothing. */
+  private Optional<Content> readFile() {
+    Optional<Content> found = file(ReadOnlyDisk.unbuffered()).readOrThrow().map(this::decode);
+    if (found.isEmpty() || found.get().validator().validator().equals(validator)) {
+      return found;
+    }
+    if (home.exists()) {
+      throw new StoreDamage(
+          path(home), 0, "the file belongs to another validator than signer.conf");
+    }
+    return Optional.empty();
   }
 
   /** A file that was there has gone with its volume. It must not pass for an empty state. */
@@ -282,7 +336,7 @@ final class FileStateStore implements StateStore {
     if (cached.isPresent()) {
       throw new DiskFailure("read", path(home), "no such file");
     }
-    return new Content(EarlierFiles.read(home), List.of());
+    return new Content(first.get(), List.of());
   }
 
   private Content decode(Bytes bytes) {
@@ -292,11 +346,9 @@ final class FileStateStore implements StateStore {
     }
     Content content =
         Content.CODEC.decode(bytes).orThrow(why -> new StoreDamage(path(home), 0, why.sentence()));
-    if (!content.validator().validator().equals(validator)) {
-      throw new StoreDamage(
-          path(home), 0, "the file belongs to another validator than signer.conf");
+    if (content.validator().validator().equals(validator)) {
+      cached = Optional.of(new Cached(bytes, content));
     }
-    cached = Optional.of(new Cached(bytes, content));
     return content;
   }
 
@@ -313,7 +365,7 @@ final class FileStateStore implements StateStore {
 
   /** The caller has the chain's lock. */
   private ChainFiles openChain(ChainId chain) {
-    if (directoryLock.isEmpty()) {
+    if (unlock.isEmpty()) {
       throw new IllegalStateException("a chain's state needs the lock of the signer's directory");
     }
     // computeIfAbsent would hold the map's monitor during a sync, which stops Java 21's simulator.
@@ -346,12 +398,12 @@ final class FileStateStore implements StateStore {
   }
 
   static Path path(SignerHome home) {
-    return home.layout().signing().resolve("validator");
+    return home.layout().validatorState();
   }
 
   @Override
   public void close() {
     chainFiles.values().forEach(ChainFiles::close);
-    directoryLock.ifPresent(HomeLock::close);
+    unlock.ifPresent(Runnable::run);
   }
 }

@@ -127,6 +127,11 @@ public record Permission(
         yesId(chain, change), sentence, Optional.empty(), Optional.empty(), true, Optional.empty());
   }
 
+  /** Stands for a signed Yes of which only the id is known. */
+  static Permission forSignedYes(Hash id, String sentence) {
+    return new Permission(id, sentence, Optional.empty(), Optional.empty(), true, Optional.empty());
+  }
+
   static Permission forReadiness(ChainId source, Payload.AttestReadiness ready) {
     return new Permission(
         Sha256.tagged("adn/permission/readiness", source.canonical(), ready.canonical()),

@@ -12,13 +12,14 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.storage.signing.SigningHistory;
 
 /**
- * The guards of the served chains, within one transaction. Only {@link ChainAdmission} adds any. A
- * signer that does not know all of its signatures serves no chain.
+ * The guards of the served chains, within one transaction. Only {@link ChainAdmission} and {@link
+ * HomeSigner} add any. A signer that does not know all of its signatures serves no chain.
  */
 final class ServedChains {
   private final StateTransaction state;
@@ -26,6 +27,7 @@ final class ServedChains {
   private final Map<ChainId, Committee> founders;
   private final Map<ChainId, ChainGuard> guards = new HashMap<>();
   private final Runnable onRollback;
+  private final boolean trustsNode;
 
   /**
    * @param founders the first committees that nodes have shown to this process
@@ -35,7 +37,9 @@ final class ServedChains {
       StateTransaction state,
       List<PublicKey> heldKeys,
       Map<ChainId, Committee> founders,
-      Runnable onRollback) {
+      Runnable onRollback,
+      boolean trustsNode) {
+    this.trustsNode = trustsNode;
     this.state = state;
     this.heldKeys = heldKeys;
     this.founders = founders;
@@ -54,20 +58,41 @@ final class ServedChains {
   void startServing(GenesisPairId pair, List<UpgradeCertificate> verified) {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
-      ValidatorState before = state.validator();
-      GuardState first =
-          state
-              .chain(chain)
-              .orElseGet(
-                  () ->
-                      new GuardState(
-                          SigningHistory.initialRecord(chain, before.validator(), before.stopped()),
-                          Optional.empty()));
-      state.put(before.withServedIfKnown(first.record(), verified));
+      GuardState first = readOrBegin(chain);
+      state.put(state.validator().withServedIfKnown(first.record(), verified));
       if (list().chains().contains(chain)) {
         state.put(first);
       }
     }
+  }
+
+  /**
+   * A restored node may have to pass through chains that its validator had left when it was
+   * recovered.
+   */
+  void disableIfRecoveredLater(ChainId chain) {
+    ValidatorState before = state.validator();
+    if (before.history().wasRecoveredOnLaterChain(chain) && !before.history().hasStarted(chain)) {
+      GuardState found = readOrBegin(chain);
+      SigningHistory.raiseWatermark(found.record(), Position.SIGNING_DISABLED)
+          .ifPresent(record -> state.put(new GuardState(record, found.lastChange())));
+      state.edit(
+          next -> {
+            next.history = next.history.withStarted(chain);
+            next.chains.add(chain);
+          });
+    }
+  }
+
+  private GuardState readOrBegin(ChainId chain) {
+    ValidatorState now = state.validator();
+    return state
+        .chain(chain)
+        .orElseGet(
+            () ->
+                new GuardState(
+                    SigningHistory.initialRecord(chain, now.validator(), now.stopped()),
+                    Optional.empty()));
   }
 
   Optional<ChainGuard> findGuard(ChainId chain) {
@@ -77,13 +102,12 @@ final class ServedChains {
   }
 
   private ChainGuard createGuard(GuardState found) {
-    return new ChainGuard(
-        found,
-        this::put,
+    var keys =
         new ChainGuard.Keys(
-            this::isOwn, key -> hasKeyLeftLaterCommittee(found.chain(), key), founders),
-        Ed25519.verifier(),
-        this::suspendAllSigning);
+            this::isOwn, key -> hasKeyLeftLaterCommittee(found.chain(), key), founders);
+    return trustsNode
+        ? ChainGuard.forOwnNode(found, this::put, keys, this::suspendAllSigning)
+        : new ChainGuard(found, this::put, keys, Ed25519.verifier(), this::suspendAllSigning);
   }
 
   private void put(GuardState next) {

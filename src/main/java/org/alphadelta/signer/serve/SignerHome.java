@@ -31,6 +31,7 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.SigningFolder;
+import org.alphadelta.storage.signing.StateClaim;
 
 /**
  * The directory of a signer. {@link FileStateStore}, {@link FloorFile}, {@link GenesisCopies} and
@@ -102,6 +103,11 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     return readSettings().sharedAs().isPresent();
   }
 
+  /** Returns what tells a state in files from its copies. A shared state has no original. */
+  public Optional<StateClaim> findClaim() {
+    return isShared() ? Optional.empty() : Optional.of(new StateClaim(disk, layout()));
+  }
+
   /** Returns the folder of the {@link EtcdAccess}. */
   public Path etcdFolder() {
     return root.resolve("keys").resolve("etcd");
@@ -148,6 +154,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   /** Fails if the link key or, for a shared state, a file that leads to etcd is unusable. */
   public void checkFiles() throws KeyFileException {
     var unused = readLinkKey();
+    findClaim().filter(claim -> readState().maySignBlocks()).ifPresent(StateClaim::requireOriginal);
     if (isShared()) {
       requireMoveFinished();
       new FloorFile(this).read(sharedValues());

@@ -92,6 +92,9 @@ public record SignerLog(SignerHome home) {
   }
 
   void appendDecision(Event event, Permission permission) {
+    if (!home.exists()) {
+      return; // A node's home has its journal for that.
+    }
     append(
         "approvals",
         formatLine(event, 1, permission.id().hex(), permission.sentence()),

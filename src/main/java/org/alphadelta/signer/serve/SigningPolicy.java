@@ -76,6 +76,14 @@ record SigningPolicy(
         .isPresent();
   }
 
+  /** Returns the network that a request claims to be for. */
+  static Optional<NetworkId> findNetwork(SignerMessage.Sign request) {
+    return SigningBytes.CODEC
+        .decode(request.message())
+        .toOptional()
+        .map(parts -> parts.chain().network());
+  }
+
   private boolean serves(NetworkId asked) {
     return asked == network || served.get().has(asked);
   }

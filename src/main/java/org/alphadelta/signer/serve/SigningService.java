@@ -67,6 +67,9 @@ public final class SigningService implements AutoCloseable {
   /** Whether the only node is this process, whose word that its operator has asked is enough. */
   private final boolean isBuiltIn;
 
+  /** Whether this is the {@link HomeSigner}, which follows its node to any chains that it can. */
+  private final boolean trustsNode;
+
   /** The hash of the last valid certificate. A node repeats it until the operator approves. */
   private volatile Optional<Hash> verified = Optional.empty();
 
@@ -88,16 +91,37 @@ public final class SigningService implements AutoCloseable {
 
   /** Takes over a store. The directory supplies the settings, the log and the copies of files. */
   SigningService(SignerHome home, StateStore store, boolean isBuiltIn) {
-    SignerSettings settings = home.readSettings();
+    this(
+        home,
+        store,
+        isBuiltIn,
+        home.readSettings().network(),
+        home.readSettings().publicKeys(),
+        false);
+  }
+
+  /** Returns the service of a {@link HomeSigner}, whose node chooses the network. */
+  static SigningService inNodeHome(SignerHome home, StateStore store, List<PublicKey> keys) {
+    return new SigningService(home, store, true, NetworkId.MAINNET, keys, true);
+  }
+
+  private SigningService(
+      SignerHome home,
+      StateStore store,
+      boolean isBuiltIn,
+      NetworkId network,
+      List<PublicKey> keys,
+      boolean trustsNode) {
     this.isBuiltIn = isBuiltIn;
+    this.trustsNode = trustsNode;
     this.etcd =
         store instanceof SharedStateStore shared
-            ? Optional.of(new EtcdWatch(settings.sharedAs().orElseThrow(), home, shared))
+            ? Optional.of(new EtcdWatch(home.readSettings().sharedAs().orElseThrow(), home, shared))
             : Optional.empty();
     this.home = home;
     this.store = store;
-    this.network = settings.network();
-    this.keys = settings.publicKeys();
+    this.network = network;
+    this.keys = keys;
     this.refusals = new RefusalLog(home, MonotonicClock.system());
     this.copies = new GenesisCopies(home);
   }
@@ -309,7 +333,7 @@ public final class SigningService implements AutoCloseable {
 
     Decision(StateTransaction state, Runnable onRollback) {
       this.state = state;
-      this.chains = new ServedChains(state, keys, founders, onRollback);
+      this.chains = new ServedChains(state, keys, founders, onRollback, trustsNode);
       this.approvals = new ApprovalRules(state, home, false);
       this.votes = new VoteRules(state, approvals);
       this.admission =
@@ -326,7 +350,7 @@ public final class SigningService implements AutoCloseable {
       }
       SigningPolicy policy =
           new SigningPolicy(
-              network,
+              trustsNode ? SigningPolicy.findNetwork(request).orElse(network) : network,
               chains::list,
               id -> approvals.findApproved(id).map(Approved::permission),
               approvals::isSigned,
@@ -338,7 +362,7 @@ public final class SigningService implements AutoCloseable {
         case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
         case Ruling.Successor successor -> signOnce(request, key);
         case Ruling.Attended(Permission permission) ->
-            isCommand(request) && permission.vote().isEmpty()
+            isApprovedByNode(request, permission) && permission.vote().isEmpty()
                 ? signOnce(request, key)
                 : signIfApproved(permission, request, key);
         case Ruling.Rotation rotation -> signRotation(rotation, request, key);
@@ -350,8 +374,14 @@ public final class SigningService implements AutoCloseable {
       return isBuiltIn && request.commandEndsMillis() != 0;
     }
 
-    private ApprovalRules approvalsFor(SignerMessage.Sign request) {
-      return new ApprovalRules(state, home, isCommand(request));
+    /** A trusted node needs a command only for a new vote. It repeats all else by itself. */
+    private boolean isApprovedByNode(SignerMessage.Sign request, Permission permission) {
+      return isCommand(request)
+          || (trustsNode && (permission.vote().isEmpty() || approvals.isSigned(permission.id())));
+    }
+
+    private ApprovalRules approvalsFor(SignerMessage.Sign request, Permission permission) {
+      return new ApprovalRules(state, home, isApprovedByNode(request, permission));
     }
 
     /** An approval of exact bytes ends with their signature, so payments leave nothing stored. */
@@ -380,7 +410,7 @@ public final class SigningService implements AutoCloseable {
       Permission permission =
           Permission.forRotation(rotation.chain(), rotation.from(), rotation.to());
       if (chains.suspension().isEmpty()
-          && approvalsFor(request).findOrTakeCommand(permission).isPresent()) {
+          && approvalsFor(request, permission).findOrTakeCommand(permission).isPresent()) {
         if (!request.key().equals(rotation.from())) {
           return new SignerMessage.Signed(key.sign(request.message()));
         }
@@ -395,7 +425,7 @@ public final class SigningService implements AutoCloseable {
         return SignerMessage.Refused.of(chains.suspension().orElseThrow());
       }
       if (permission.vote().isPresent()) {
-        return new VoteRules(state, approvalsFor(request))
+        return new VoteRules(state, approvalsFor(request, permission))
             .recordOrRefuse(permission, request.isAutomatic(), refusals)
             .<SignerMessage>map(SignerMessage.Refused::of)
             .orElseGet(() -> new SignerMessage.Signed(key.sign(request.message())));
@@ -432,7 +462,9 @@ public final class SigningService implements AutoCloseable {
         }
       }
       Optional<Rejection> refusal =
-          admission.verifyAndServeIfApproved(pair).or(() -> checkGenesisPairStored(pair));
+          trustsNode
+              ? Optional.empty()
+              : admission.verifyAndServeIfApproved(pair).or(() -> checkGenesisPairStored(pair));
       if (refusal.isPresent()) {
         return SignerMessage.Refused.of(refusal.get());
       }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.storage.signing.Recovery;
@@ -32,6 +33,14 @@ public final class StateMaintenance {
         });
   }
 
+  static void forbidSigningAbove(StateStore store, ChainId chain, long height) {
+    change(
+        store,
+        state ->
+            putRecord(
+                state, state.chain(chain).orElseThrow().record().withLastSignableHeight(height)));
+  }
+
   /** Records that the validator has never signed anything, anywhere. */
   public static void declareNeverSigned(StateStore store) {
     change(
@@ -39,6 +48,17 @@ public final class StateMaintenance {
         state ->
             state.edit(
                 next -> next.history = SigningHistory.neverSigned(next.history.validator())));
+  }
+
+  /** Ends the suspension of a state that has been moved. That of an old state stays. */
+  public static void resume(StateStore store) {
+    change(
+        store,
+        state -> {
+          if (state.validator().rollback().isEmpty()) {
+            state.edit(next -> next.history = next.history.withoutSuspension());
+          }
+        });
   }
 
   /**

@@ -13,6 +13,7 @@ import org.alphadelta.signer.etcd.EtcdRegister;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.signing.StateClaim;
 
 /**
  * Moves a signing state between a signer's files and etcd. No crash leaves two places from which a
@@ -58,6 +59,7 @@ public record StateSharing(SignerHome home) {
     try (HomeLock lock = HomeLock.acquire(home.layout());
         Register register = EtcdRegister.connect(etcd);
         FileStateStore files = FileStateStore.open(home, lock)) {
+      new StateClaim(home.disk(), home.layout()).requireOriginal();
       NewIncarnation shared = new NewIncarnation(home, register, lock);
       Optional<ValidatorState> found = shared.findSharedValidator();
       boolean isFree = shared.isEmpty() || found.filter(ValidatorState::hasMovedAway).isPresent();

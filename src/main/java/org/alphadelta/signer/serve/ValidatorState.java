@@ -25,6 +25,7 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.storage.signing.SigningCheck;
 import org.alphadelta.storage.signing.SigningHistory;
 
 /**
@@ -56,7 +57,7 @@ public record ValidatorState(
     @Field(value = 11, max = MAX_ENTRIES) List<Permission> signed,
     @Field(value = 12, max = SignerMessage.MAX_SIGNERS) List<ListedSigner> signers)
     implements Canonical {
-  static final int MAX_BYTES = 64 << 20;
+  static final int MAX_BYTES = SigningCheck.MAX_STATE_BYTES;
 
   /** Only the operator's decisions make a list with this limit grow. */
   static final int MAX_ENTRIES = 100_000;
@@ -108,6 +109,10 @@ public record ValidatorState(
 
   public SigningHistory history() {
     return new SigningHistory(validator, origin);
+  }
+
+  public boolean maySignBlocks() {
+    return !stopped && history().knowsAllSignatures();
   }
 
   /** Returns why the signer needs a recovery, if it does. */

@@ -23,7 +23,7 @@ import org.alphadelta.core.OperatorError;
  */
 public record FormatFile(HomeLayout home) {
   /** The format that this build writes in a node's home. */
-  public static final int CURRENT = 6;
+  public static final int CURRENT = 8;
 
   /** The format that this build writes in a signer's directory. */
   public static final int SIGNER = 7;

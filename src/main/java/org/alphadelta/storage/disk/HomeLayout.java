@@ -207,7 +207,15 @@ public record HomeLayout(Path root) {
   }
 
   /**
-   * Returns the file that says whether {@link #signing} knows all of the validator's signatures.
+   * Returns the file with all that a signer must not forget, apart from each {@link #signState}.
+   */
+  public Path validatorState() {
+    return signing().resolve("validator");
+  }
+
+  /**
+   * Returns the file that says whether {@link #signing} knows all of the validator's signatures,
+   * until there is a {@link #validatorState}.
    */
   public Path signingOriginFile() {
     return signing().resolve("origin");

@@ -149,6 +149,7 @@ public final class FileSignState implements SignState {
     return after;
   }
 
+  @Override
   public void close() {
     slots.ifPresent(SlotFile::close);
     stored = Optional.empty();

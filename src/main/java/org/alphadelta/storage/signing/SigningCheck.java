@@ -24,6 +24,7 @@ import org.alphadelta.protocol.governance.Progression;
 import org.alphadelta.protocol.ledger.OwnSignatures;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.storage.chain.StoredBlocks;
+import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.DiskFile;
@@ -41,6 +42,9 @@ import org.alphadelta.storage.leveldb.LevelFiles;
  * The check changes no file.
  */
 public final class SigningCheck {
+  /** The size limit of {@link HomeLayout#validatorState}. */
+  public static final int MAX_STATE_BYTES = 64 << 20;
+
   private final Disk disk = new ReadOnlyDisk();
   private final HomeLayout home;
   private final Consumer<StoreDamage> found;
@@ -101,6 +105,8 @@ public final class SigningCheck {
     }
     runAndReportDamage(() -> new CertificateStore(disk, home).readAll());
     runAndReportDamage(() -> origin.addAll(SigningOrigin.read(disk, home)));
+    runAndReportDamage(
+        () -> new CheckedFile(disk, home.validatorState(), MAX_STATE_BYTES).readOrThrow());
     return records;
   }
 
@@ -373,13 +379,13 @@ public final class SigningCheck {
 
   /**
    * Checks that the consensus log contains every message that the validator signed at its last
-   * signed height. The last message may be missing, because the node can crash between signing a
-   * message and logging it.
+   * signed height. Those that the state remembers may be missing. The state of an earlier release
+   * remembers only the last, so its lock is in the log alone.
    */
   private static void requireAllMessagesLogged(
       Path path, SignRecord record, long height, long own) {
     long found = record.watermark().height() == height ? own : 0;
-    if (found + 1 < record.ordinal()) {
+    if (found + Math.max(1, record.memory().messages().size()) < record.ordinal()) {
       throw new StoreDamage(
           path,
           0,

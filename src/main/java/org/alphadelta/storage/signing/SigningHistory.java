@@ -95,7 +95,7 @@ public record SigningHistory(ValidatorId validator, List<String> lines) {
   }
 
   /** Returns empty if the record is at a later height already. */
-  static Optional<SignRecord> raiseWatermark(SignRecord before, Position to) {
+  public static Optional<SignRecord> raiseWatermark(SignRecord before, Position to) {
     if (before.isRemoteSignerStub()) {
       return Optional.of(
           new SignRecord(

@@ -74,9 +74,17 @@ public record SigningHold(Disk disk, HomeLayout home) {
     return new Marker(disk, home.signing().resolve("stopped"));
   }
 
+  /** Returns the marker of a home whose key has signed outside its signer. Its line says how. */
+  public Marker bypassedMarker() {
+    return new Marker(disk, home.signing().resolve("bypassed"));
+  }
+
   /** Returns one line that says why the home must not sign, or empty if it may. */
   public Optional<String> reason() {
-    return describeUnfinishedRestore().or(this::describeRetirement).or(this::describePendingMove);
+    return describeUnfinishedRestore()
+        .or(this::describeRetirement)
+        .or(this::describePendingMove)
+        .or(() -> bypassedMarker().readLines().stream().findFirst());
   }
 
   /** Fails with exit code 10 if the home must not sign. */

@@ -168,7 +168,6 @@ final class SimVoter {
       case Effect.PeerRefused e ->
           node.connection(e.peer().name())
               .ifPresent(end -> world.links.disconnectAndRedial(end, e.reason().sentence()));
-      case Effect.SigningRefused e -> {}
       case Effect.Withheld e -> {}
       case Effect.SafetyStop e ->
           throw new SimProcess.Exit(chain.name().label() + ": " + e.reason());

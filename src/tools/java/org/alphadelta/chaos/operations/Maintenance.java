@@ -37,13 +37,13 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /** The steps of docs/runbooks that several operations take on one node's machines. */
 record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
@@ -516,13 +516,14 @@ record Maintenance(RunContext run, OperatorDriver driver, NodeHome node) {
             () ->
                 owner
                     .validatorId()
-                    .map(own -> new SigningOrigin(new FileDisk(), owner, own).readHistory()))
+                    .map(own -> HomeFiles.homeSigning(new FileDisk(), owner, own).readHistory()))
         .filter(
             history ->
                 (wasAlone && history.recoveryCutoffMillis() > 0)
                     || driver.chains().wasUpgradedBefore(source, history.recoveryCutoffMillis()))
         .filter(
-            history -> !new SigningOrigin(new FileDisk(), owner, history.validator()).hasStates(id))
+            history ->
+                !Files.exists(owner.signState(id.chain(ChainKind.DELTA), history.validator())))
         .isEmpty()) {
       return;
     }

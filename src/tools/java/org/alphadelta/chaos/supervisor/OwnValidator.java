@@ -26,6 +26,7 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.Disk;
@@ -34,7 +35,6 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.genesis.GenesisCache;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /** A stopped validator of a user's own test network, which may be made Byzantine. */
 public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis) {
@@ -70,7 +70,7 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
                 + validator.address(validator.key())
                 + ", which is not in the committee. Give the home of a committee member.");
       }
-      HomeFiles.findSigningOrigin(config).ifPresent(SigningOrigin::requireAllSignaturesKnown);
+      HomeFiles.findHomeSigning(config).ifPresent(HomeSigning::requireMaySign);
       return validator;
     }
   }

@@ -14,13 +14,14 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.SignedAttestation;
+import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.signing.AttestationSlot;
-import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * Creates the files that a validator needs before it may sign on the new chains of an upgrade. Each
@@ -71,17 +72,11 @@ record SigningFiles(NodeEnvironment environment) {
    * chains.
    */
   Optional<Obstacle> createSignStates(Upgrade upgrade, ValidatorId validator) {
-    var origin = new SigningOrigin(environment.disk(), environment.home(), validator);
-    if (origin.mustHaveStates(upgrade.target())) {
+    if (new ChainDirectory(environment.disk(), environment.home(), upgrade.target()).exists()) {
       requireSignStates(upgrade, validator);
     }
-    if (!origin.tryInitializeNodeStates(
-        upgrade.target(), environment.keys().orElseThrow().areRemote())) {
-      if (origin.readHistory().recoveryCutoffMillis() > 0) {
-        return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
-      }
-      throw new StoreDamage(
-          environment.home().signingOriginFile(), 0, SigningOrigin.recoveryAdvice(origin.home()));
+    if (!environment.signStates().orElseThrow().tryCreate(upgrade.target(), false)) {
+      return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());
@@ -101,14 +96,16 @@ record SigningFiles(NodeEnvironment environment) {
     }
   }
 
-  interface OnSignState {
-    void run(FileSignState state) throws IOException;
-  }
-
-  void runOnSignState(ChainId chain, ValidatorId validator, OnSignState action) {
-    var state = new FileSignState(environment.disk(), environment.home(), chain, validator);
+  /**
+   * Durably sets the last signable height of a chain on which no engine runs, if it has a state.
+   */
+  void forbidSigningAbove(ChainId chain, long height) {
+    SignState state = environment.signStates().orElseThrow().open(chain);
     try {
-      action.run(state);
+      Optional<SignRecord> before = state.load();
+      if (before.isPresent() && before.get().lastHeight().orElse(Long.MAX_VALUE) > height) {
+        state.store(before.get().withLastSignableHeight(height));
+      }
     } catch (IOException e) {
       if (e.getCause() instanceof DiskFailure failure) {
         throw failure;

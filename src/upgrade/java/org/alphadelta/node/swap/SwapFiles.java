@@ -253,19 +253,10 @@ public final class SwapFiles {
    * running chain, the chain's signer makes this change itself.
    */
   void writeAlphaLastSignableHeight(Upgrade upgrade) {
-    signing
-        .identity()
-        .ifPresent(
-            key ->
-                signing.runOnSignState(
-                    upgrade.source().chain(ChainKind.ALPHA),
-                    key,
-                    state -> {
-                      if (state.exists()) {
-                        state.update(
-                            record -> record.withLastSignableHeight(upgrade.activationHeight()));
-                      }
-                    }));
+    if (environment.keys().isPresent()) {
+      signing.forbidSigningAbove(
+          upgrade.source().chain(ChainKind.ALPHA), upgrade.activationHeight());
+    }
   }
 
   public GenesisPair readVerifiedGenesis(GenesisPairId pair) {

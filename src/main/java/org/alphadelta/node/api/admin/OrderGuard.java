@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
@@ -107,10 +108,11 @@ record OrderGuard(NodePort node, ValidatorKeys keys, LedgerView alpha) {
 
   /**
    * A lone node that has rotated its key has signed every attempt itself, and its newest blocks
-   * have all receipts. With a signer, an attempt may wait on another machine.
+   * have all receipts. With a shared signer, an attempt may wait on another machine.
    */
   private boolean seesPaymentsOfAllKeys() {
-    if (keys.areRemote() || !listKeys().stream().allMatch(keys::holds)) {
+    if (!(keys.all().getLast() instanceof RemoteSigner signer && signer.isExclusive())
+        || !listKeys().stream().allMatch(keys::holds)) {
       return false;
     }
     NodeStatus status = await(node.status());

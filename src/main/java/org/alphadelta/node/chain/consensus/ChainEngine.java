@@ -398,11 +398,9 @@ final class ChainEngine {
           peers
               .find(refused.peer())
               .ifPresent(peer -> peer.close(GoodbyeReason.MISBEHAVED, refused.reason().sentence()));
-      case Effect.SigningRefused refused ->
-          LogCode.CHAIN_SIGNING_REFUSED.log("refused to sign: {}", refused.reason().sentence());
       case Effect.Withheld withheld ->
           LogCode.CHAIN_MESSAGE_WITHHELD.log(
-              "withheld a message from the remote signer: {}", withheld.reason().sentence());
+              "withheld a message from the signer: {}", withheld.reason().sentence());
       case Effect.SafetyStop stop ->
           pair.tell(new SafetyStop(kind, stop.reason(), stop.storageFailure()));
     }

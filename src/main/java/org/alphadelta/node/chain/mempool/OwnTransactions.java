@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
@@ -24,8 +23,8 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
  * Signs the validator's own transactions one after the other, because each takes the sequence
- * number after the one before. A local key signs at once. The answer of a remote signer is polled,
- * so that the mempool never waits for it.
+ * number after the one before. The signer's answer is polled, so that the mempool never waits for
+ * it.
  *
  * <p>A signature leaves this class only through {@link Pool#storeAndAdd}, which stores it in the
  * {@link Outbox} first.
@@ -78,7 +77,7 @@ public final class OwnTransactions {
 
   private record Waiting(Signer signer, Request request) {}
 
-  private record Sent(Transaction transaction, RemoteSigner.Request request) {}
+  private record Sent(Transaction transaction, Signer.Request request) {}
 
   private final Pool pool;
   private final Deque<Waiting> waiting = new ArrayDeque<>();
@@ -183,16 +182,14 @@ public final class OwnTransactions {
         return repeated;
       }
       Transaction transaction = pool.buildTransaction(signer, draft);
-      if (!(signer instanceof RemoteSigner remote)) {
-        return Optional.of(SignedTransaction.sign(transaction, signer));
-      }
+
       Optional<Bytes> context =
           request
               .predecessor()
               .map(Predecessor::canonical)
               .or(() -> pool.signerContext(draft.payload()));
       sent =
-          Optional.of(new Sent(transaction, remote.request(transaction.signingBytes(), context)));
+          Optional.of(new Sent(transaction, signer.request(transaction.signingBytes(), context)));
     }
     Transaction transaction = sent.get().transaction();
     return sent.get().request().poll().map(one -> new SignedTransaction(transaction, one));

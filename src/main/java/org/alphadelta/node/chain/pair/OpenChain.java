@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
@@ -33,13 +32,15 @@ import org.alphadelta.node.metrics.ChainMetrics;
 import org.alphadelta.node.metrics.RoundTimer;
 import org.alphadelta.node.metrics.SignatureTally;
 import org.alphadelta.node.p2p.Recipient;
+import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Watchdog;
 import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineConfig;
 import org.alphadelta.protocol.consensus.round.Proposers;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
+import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
-import org.alphadelta.protocol.consensus.signing.SigningOwner;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.ChainHead;
@@ -55,7 +56,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.Underway;
 import org.alphadelta.storage.signing.FileConsensusLog;
-import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.HomeStates;
 
 /** A running chain: its block store and its actors. */
 record OpenChain(
@@ -258,7 +259,7 @@ record OpenChain(
     private Consensus.Setup openEngine(ChainOrigin origin, Consensus.Blocks blocks) {
       ChainId chain = origin.chain();
       Optional<ChainChannel> signer = openSignerChannel(origin);
-      FileSignState state = signState(chain);
+      SignState state = signState(chain);
       FileConsensusLog log = openConsensusLog(chain.kind());
       var storage = new Engine.Storage(log, state, signer.map(SignerChannel.class::cast));
       ChainMetrics metrics = environment.node().metrics().chains();
@@ -290,15 +291,14 @@ record OpenChain(
      */
     void writeLastSignableHeight(OpenChain open, long height) throws IOException, SafetyViolation {
       ChainId chain = open.origin().chain();
-      FileSignState state = signState(chain);
+      SignState state = signState(chain);
       try {
-        if (environment.node().keys().isPresent() && state.exists()) {
-          var signer = openSignerChannel(open.origin()).map(SignerChannel.class::cast);
-          SigningOwner.of(
+        if (environment.node().keys().isPresent() && state.load().isPresent()) {
+          new ChainSigning(
                   chain,
                   environment.node().keys().get(),
                   state,
-                  signer,
+                  openSignerChannel(open.origin()).orElseThrow(),
                   environment.settings().hasSiblings())
               .forbidSigningAbove(height);
         }
@@ -326,15 +326,15 @@ record OpenChain(
           environment.settings().hasSiblings());
     }
 
-    private FileSignState signState(ChainId chain) {
-      ValidatorId validator =
-          environment
-              .node()
-              .keys()
-              .map(ValidatorKeys::identity)
-              .orElse(new ValidatorId(environment.settings().nodeKey()));
-      return new FileSignState(
-          environment.node().disk(), environment.node().home(), chain, validator);
+    /** An observer's engine never uses the result. */
+    private SignState signState(ChainId chain) {
+      NodeEnvironment node = environment.node();
+      return node.signStates()
+          .orElseGet(
+              () ->
+                  new HomeStates.Stubs(
+                      node.disk(), node.home(), new ValidatorId(environment.settings().nodeKey())))
+          .open(chain);
     }
 
     private FileConsensusLog openConsensusLog(ChainKind kind) {

@@ -2,6 +2,7 @@ package org.alphadelta.node.chain.pair;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.crypto.ValidatorKeys;
@@ -17,8 +18,7 @@ import org.alphadelta.storage.signing.SigningFolder;
 
 /**
  * The raised watermarks of this validator, and the chains on which signing is disabled, for its
- * status. A home's states are read once, because no command changes them while the node runs. A
- * remote signer reports its own.
+ * status. The home's files are read once, and the signer reports its states.
  */
 public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
 
@@ -34,9 +34,11 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
     return new RaisedWatermarks(stored, SignerChannels.of(node.keys()));
   }
 
-  /** Returns the signing states as their owner has them. */
-  private List<SignRecord> signingStates() {
-    return signer.map(SignerChannels::states).orElse(stored);
+  /** The files stand in until the signer has reported on a chain. */
+  private Stream<SignRecord> signingStates(ChainId chain) {
+    return Stream.concat(signer.stream().flatMap(one -> one.states().stream()), stored.stream())
+        .filter(record -> record.chain().equals(chain))
+        .limit(1);
   }
 
   /** Returns the last signable height that the home had for a chain when it was opened. */
@@ -64,9 +66,8 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
    * there is none, as on a chain with a {@link #findDisabledReason}.
    */
   public long lastHeightWithheldFromVoting(ChainId chain) {
-    return signingStates().stream()
+    return signingStates(chain)
         .filter(record -> record.isWatermarkRaisedByOperator() && record.disabledReason().isEmpty())
-        .filter(record -> record.chain().equals(chain))
         .map(SignRecord::watermark)
         .mapToLong(
             at ->

@@ -23,9 +23,9 @@ import org.alphadelta.protocol.consensus.round.DriverOutput;
 import org.alphadelta.protocol.consensus.round.RecentRounds;
 import org.alphadelta.protocol.consensus.round.Timeout;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
-import org.alphadelta.protocol.consensus.signing.SigningOwner;
 
 /**
  * Runs the consensus state machine of a height (the {@link Driver}) and turns its outputs into log
@@ -43,14 +43,14 @@ final class DriverRunner {
 
   private final EngineConfig config;
   private final ConsensusLog log;
-  private final Optional<SigningOwner> signer;
-  private final boolean signsRemotely;
+  private final Optional<ChainSigning> signer;
+
   private final SilentMembers silent;
   private final List<Effect> effects = new ArrayList<>();
   private Consumer<Effect.Broadcast> outlet = effects::add;
-  private boolean sendsAtOnce;
+
   private boolean unsynced;
-  private boolean unsyncedOwn;
+
   private boolean unsyncedBody;
   private long bytesSinceCheckpoint;
 
@@ -63,12 +63,12 @@ final class DriverRunner {
   DriverRunner(
       EngineConfig config,
       Engine.Storage storage,
-      Optional<SigningOwner> signer,
+      Optional<ChainSigning> signer,
       SilentMembers silent) {
     this.silent = silent;
     this.config = config;
     this.log = storage.log();
-    this.signsRemotely = storage.signer().isPresent();
+
     this.signer = signer;
   }
 
@@ -76,12 +76,7 @@ final class DriverRunner {
     outlet = sender;
   }
 
-  void resetEffectsForInput(EngineInput input) {
-    // Input from a peer or a remote signer may yet show a foreign use of this validator's key.
-    sendsAtOnce =
-        !signsRemotely
-            && (input instanceof EngineInput.ValueBuilt
-                || input instanceof EngineInput.ValueValidated);
+  void resetEffects() {
     effects.clear();
     leaving = false;
   }
@@ -271,29 +266,21 @@ final class DriverRunner {
     }
   }
 
-  private void signAndPublish(HeightState height, SignRequest request)
-      throws IOException, SafetyViolation {
-    switch (signer.orElseThrow().sign(request)) {
-      case SigningOwner.Outcome.Queued later -> {}
-      case SigningOwner.Outcome.Refused refused ->
-          emit(new Effect.SigningRefused(refused.reason()));
-      case SigningOwner.Outcome.Signed signed -> recordAndBroadcast(height, signed.message());
-    }
-  }
-
-  /** Returns the votes that show a remote signer that a round has begun. */
+  /** Returns the votes that show the signer that a round has begun. */
   private static List<SignedVote> roundJustification(HeightState height, int round) {
     return round == 0 ? List.of() : height.driver.votes.roundJustification(round);
   }
 
   private void propose(HeightState height, DriverOutput.Propose o)
       throws IOException, SafetyViolation {
-    syncLogBeforeSigning(true); // consensus rule 23
+    syncBodies();
     BlockProposal proposal =
         new BlockProposal(height.number, o.round(), o.value(), o.validRound(), height.ownKey());
     Optional<PolkaCertificate> polka =
         o.validRound().flatMap(round -> height.driver.findPolka(round, o.value()));
-    signAndPublish(height, SignRequest.of(proposal, polka, roundJustification(height, o.round())));
+    signer
+        .orElseThrow()
+        .sign(SignRequest.of(proposal, polka, roundJustification(height, o.round())));
   }
 
   private void castVote(HeightState height, DriverOutput.Cast o)
@@ -301,46 +288,21 @@ final class DriverRunner {
     if (height.driver.setup.self().isEmpty()) {
       return;
     }
-    if (o.value().isPresent() && unsyncedBody && mustSyncPrevotedBlocks(height)) {
-      syncLog();
+    if (o.value().isPresent()) {
+      syncBodies();
     }
-    syncLogBeforeSigning(isLockingVote(o)); // consensus rule 19
     Vote vote = new Vote(o.type(), height.number, o.round(), o.value(), height.ownKey());
     Optional<PolkaCertificate> polka =
         o.value().flatMap(value -> height.driver.newestPolka(o.round(), value));
-    signAndPublish(height, SignRequest.of(vote, polka, roundJustification(height, o.round())));
+    signer.orElseThrow().sign(SignRequest.of(vote, polka, roundJustification(height, o.round())));
   }
 
   /**
-   * Another validator may lock on a prevoted block and then lose its disk. A committee that needs
-   * every vote would stall for good without the block. With a remote signer, the early sync costs
-   * nothing, because it replaces the one before the precommit (consensus rule 23).
+   * Another validator may lock on a block that this one has signed for, and then lose its disk
+   * (consensus rule 23). The signer stores the messages and the lock, so they need no sync here.
    */
-  private boolean mustSyncPrevotedBlocks(HeightState height) {
-    return signsRemotely || height.committee.toleratedFaults() == 0;
-  }
-
-  /**
-   * Returns whether casting this vote locks the validator on a block, which is true for a non-nil
-   * precommit. Before such a vote is signed, the polka that justifies it must be on disk.
-   */
-  private static boolean isLockingVote(DriverOutput.Cast o) {
-    return o.type() == VoteType.PRECOMMIT && o.value().isPresent();
-  }
-
-  /**
-   * Flushes the write-ahead log to disk before a new message is signed. After a crash, the log then
-   * lacks at most the last signed message, which can be restored from the signing state (consensus
-   * rule 24).
-   *
-   * @param everything true to flush if any entry is not on disk yet; false to flush only if one of
-   *     this validator's own messages is not
-   */
-  private void syncLogBeforeSigning(boolean everything) throws IOException {
-    if (signsRemotely && !unsyncedBody) {
-      return; // the signer stores the lock, and no block is dropped before it has been recalled
-    }
-    if (everything ? unsynced : unsyncedOwn) {
+  private void syncBodies() throws IOException {
+    if (unsyncedBody) {
       syncLog();
     }
   }
@@ -357,7 +319,7 @@ final class DriverRunner {
     // No log sync is needed: the signing state holds this message durably, and a restart
     // restores it from there (consensus rule 24).
     Effect.Broadcast send = new Effect.Broadcast(OwnMessages.toPeerMessage(height, signed));
-    if (sendsAtOnce && !leaving) {
+    if (!leaving) {
       outlet.accept(send);
     } else {
       effects.add(send);
@@ -371,7 +333,6 @@ final class DriverRunner {
   void recordOwnMessage(HeightState height, OwnMessage message) throws IOException {
     height.recordOwnMessage(message);
     appendToLog(new LogEntry.Own(message));
-    unsyncedOwn = true;
     stepAndQueueOutputs(height, new DriverInput.OwnSigned(message));
   }
 
@@ -382,7 +343,6 @@ final class DriverRunner {
   void startLogForHeight(long height) throws IOException {
     log.startHeight(height);
     bytesSinceCheckpoint = 0;
-    unsyncedOwn = false;
   }
 
   void appendToLog(LogEntry entry) throws IOException {
@@ -448,7 +408,6 @@ final class DriverRunner {
   private void syncLog() throws IOException {
     log.sync();
     unsynced = false;
-    unsyncedOwn = false;
     unsyncedBody = false;
   }
 
@@ -488,7 +447,6 @@ final class DriverRunner {
       case Effect.Marked e -> false;
       case Effect.EvidenceFound e -> false;
       case Effect.PeerRefused e -> false;
-      case Effect.SigningRefused e -> false;
       case Effect.Withheld e -> false;
       case Effect.SafetyStop e -> false;
     };

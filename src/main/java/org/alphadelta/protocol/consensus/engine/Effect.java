@@ -67,12 +67,6 @@ public sealed interface Effect {
   /** Reports that a peer sent a message that no honest node sends. */
   record PeerRefused(PeerIdentity peer, Rejection reason) implements Effect {}
 
-  /**
-   * Reports that the double-signing protection refused to sign a vote or proposal. The engine
-   * continues without that message.
-   */
-  record SigningRefused(Rejection reason) implements Effect {}
-
   /** The remote signer has sent something that peers would refuse. The engine ignores it. */
   record Withheld(Rejection reason) implements Effect {}
 

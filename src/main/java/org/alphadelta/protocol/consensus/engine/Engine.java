@@ -19,11 +19,11 @@ import org.alphadelta.protocol.consensus.round.DriverInput;
 import org.alphadelta.protocol.consensus.round.Timeout;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
 import org.alphadelta.protocol.consensus.round.Validity;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.HeightMemory;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
 import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
-import org.alphadelta.protocol.consensus.signing.SigningOwner;
 import org.alphadelta.protocol.consensus.signing.VoteGaps;
 
 /**
@@ -51,12 +51,13 @@ public final class Engine {
   /**
    * The engine's durable storage: the write-ahead log and the signing state.
    *
-   * @param signer the remote signer, if it owns the signing state; {@code signState} is then a stub
+   * @param signState the home's stub of the state
+   * @param signer empty for an observer
    */
   public record Storage(ConsensusLog log, SignState signState, Optional<SignerChannel> signer) {}
 
   private final EngineConfig config;
-  private final Optional<SigningOwner> signer;
+  private final Optional<ChainSigning> signer;
   private final DriverRunner runner;
   private final Replay replay;
   private final MessageValidator validator;
@@ -83,11 +84,11 @@ public final class Engine {
     this.signer =
         keys.map(
             held ->
-                SigningOwner.of(
+                new ChainSigning(
                     config.chain(),
                     held,
                     storage.signState(),
-                    storage.signer(),
+                    storage.signer().orElseThrow(),
                     config.hasSiblings()));
     MessageProofs proofs = new MessageProofs(config.chain(), verifier);
     this.silent = new SilentMembers(proofs, config.hasSiblings());
@@ -105,10 +106,10 @@ public final class Engine {
     if (stopped) {
       return List.of();
     }
-    runner.resetEffectsForInput(input);
+    runner.resetEffects();
     try {
       dispatch(input);
-      pollRemoteSigner();
+      pollSigner();
       current.ifPresent(this::decideIfSignerHasCommit);
       if (current.isPresent() && !current.get().isClosed()) {
         current.get().awaitsSigner = awaitsSigner();
@@ -145,7 +146,7 @@ public final class Engine {
 
   /** Returns the record of the heights without a vote; empty for an observer. */
   public Optional<VoteGaps> voteGaps() {
-    return signer.map(SigningOwner::voteGaps);
+    return signer.map(ChainSigning::voteGaps);
   }
 
   public Optional<View> view() {
@@ -194,15 +195,15 @@ public final class Engine {
   }
 
   /**
-   * Returns whether the engine waits for the remote signer. The caller must then pass {@link
+   * Returns whether the engine waits for the signer. The caller must then pass {@link
    * EngineInput.AskSigner} when an answer has arrived, and at short intervals.
    */
   public boolean awaitsSigner() {
-    return !stopped && current.isPresent() && signer.filter(SigningOwner::needsPolling).isPresent();
+    return !stopped && current.isPresent() && signer.filter(ChainSigning::needsPolling).isPresent();
   }
 
-  /** Takes the remote signer's answers, and sends it the requests that are due. */
-  private void pollRemoteSigner() throws IOException, SafetyViolation {
+  /** Takes the signer's answers, and sends it the requests that are due. */
+  private void pollSigner() throws IOException, SafetyViolation {
     if (signer.isEmpty() || current.isEmpty()) {
       return;
     }
@@ -464,7 +465,7 @@ public final class Engine {
    * and asks peers for theirs.
    */
   private void rebroadcastAndQueryPeers(HeightState height) {
-    signer.ifPresent(SigningOwner::onRoundStalled);
+    signer.ifPresent(ChainSigning::onRoundStalled);
     if (height.isInPhase(HeightState.Phase.ACTING)) {
       OwnMessages.rebroadcastEffectsWithoutBody(height).forEach(runner::emit);
       height.driver.neededUnvalidatedBlocks().forEach(height::recordMissingBlock);

@@ -21,8 +21,8 @@ import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteSignature;
 import org.alphadelta.protocol.consensus.round.DriverInput;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
-import org.alphadelta.protocol.consensus.signing.SigningOwner;
 
 /**
  * Validates peer messages for the current height. Cheap checks (height, membership, usefulness)
@@ -49,7 +49,7 @@ final class MessageValidator {
   private final EngineConfig config;
   private final MessageProofs proofs;
   private final ValueIdCheck names;
-  private final Optional<SigningOwner> signer;
+  private final Optional<ChainSigning> signer;
 
   /** Whether an entry of the height answer in progress was refused. The rest is then skipped. */
   private boolean refused;
@@ -59,7 +59,7 @@ final class MessageValidator {
       EngineConfig config,
       SignatureVerifier verifier,
       ValueIdCheck names,
-      Optional<SigningOwner> signer) {
+      Optional<ChainSigning> signer) {
     this.runner = runner;
     this.config = config;
     this.proofs = new MessageProofs(config.chain(), verifier);
@@ -116,9 +116,7 @@ final class MessageValidator {
     if (mine) {
       signer.orElseThrow().reconcileSeenSignature(new OwnMessage.OfVote(signed));
       // A vote from before a lost disk cannot be signed again, but a quorum may need it.
-      if (!signer.orElseThrow().mayLackOwnMessages(height.number)
-          || height.isRedundantDoubleVote(vote)
-          || !height.driver.votes.wouldKeep(vote)) {
+      if (height.isRedundantDoubleVote(vote) || !height.driver.votes.wouldKeep(vote)) {
         return;
       }
     }
@@ -173,8 +171,7 @@ final class MessageValidator {
         signer
             .orElseThrow()
             .reconcileSeenSignature(new OwnMessage.OfProposal(proposal, signed.signature()));
-        if (!signer.orElseThrow().mayLackOwnMessages(height.number)
-            || !height.driver.wouldKeep(proposal)) {
+        if (!height.driver.wouldKeep(proposal)) {
           return;
         }
       }

@@ -13,24 +13,23 @@ import org.alphadelta.protocol.consensus.message.SigningStep;
 import org.alphadelta.protocol.consensus.round.DriverInput;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
 import org.alphadelta.protocol.consensus.round.Validity;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.HeightMemory;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
-import org.alphadelta.protocol.consensus.signing.SigningOwner;
 
 /**
  * Restores the state of a height after a restart, before any live message is handled. It replays
- * the write-ahead log without sending anything (consensus rule 22). If a crash kept this
- * validator's last signed message out of the log, that message is restored from the signing state
- * (consensus rule 24). A remote signer restores the whole height, whenever it answers.
+ * the write-ahead log without sending anything (consensus rule 22). The signer then supplies the
+ * messages and the lock that a crash has kept out of the log (consensus rule 24).
  */
 final class Replay {
   private final ConsensusLog log;
-  private final Optional<SigningOwner> signer;
+  private final Optional<ChainSigning> signer;
   private final DriverRunner runner;
   private final MessageProofs proofs;
 
   Replay(
-      ConsensusLog log, Optional<SigningOwner> signer, DriverRunner runner, MessageProofs proofs) {
+      ConsensusLog log, Optional<ChainSigning> signer, DriverRunner runner, MessageProofs proofs) {
     this.log = log;
     this.proofs = proofs;
     this.signer = signer;
@@ -56,16 +55,7 @@ final class Replay {
       }
     }
     if (signer.isPresent()) {
-      Optional<OwnMessage> missing =
-          signer
-              .get()
-              .reconcileLogAtHeightStart(
-                  height.number, height.own, height.forgottenOwn + height.own.size());
-      if (missing.isPresent()) {
-
-        runner.recordOwnMessage(height, missing.get());
-        runner.performQueuedOutputs(height);
-      }
+      signer.get().startHeight(height.number, height.own);
     }
   }
 
@@ -105,9 +95,9 @@ final class Replay {
   }
 
   /**
-   * Applies what a remote signer has sent, and broadcasts the validator's messages in it. A vote
-   * for a decided height is still sent, like that of a distant validator (consensus rule 31).
-   * Whatever peers would refuse is withheld, because another node may have asked for it.
+   * Applies what the signer has sent, and broadcasts the validator's messages in it. A vote for a
+   * decided height is still sent, like that of a distant validator (consensus rule 31). Whatever
+   * peers would refuse is withheld, because another node may have asked for it.
    */
   void restoreFromSigner(HeightState height, HeightMemory memory)
       throws IOException, SafetyViolation {

@@ -38,7 +38,7 @@ import org.alphadelta.protocol.consensus.message.SigningStep;
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
  *     write-ahead log lacks exactly the last message
  * @param lastHeight the last signable height, if the validator has left the chain
- * @param memory empty unless this is the record of a remote signer
+ * @param memory empty in a stub, and in the state of a home that 0.5.0 or earlier has written
  */
 @Encoded(maxBytes = SignRecord.MAX_BYTES)
 public record SignRecord(
@@ -112,11 +112,6 @@ public record SignRecord(
         : lastHeight.filter(mark -> mark == 0).map(mark -> DisabledReason.STOPPED);
   }
 
-  /** Returns whether the operator has put the watermark before the first message of a height. */
-  boolean isRaisedToStartOfHeight() {
-    return isWatermarkRaisedByOperator() && watermark.step() == SigningStep.NONE;
-  }
-
   /**
    * Decides whether a message may be signed. The caller must check that its author is one of the
    * validator's keys. The signature inside {@code wanted} is ignored.
@@ -146,15 +141,6 @@ public record SignRecord(
     return last.get().hasSameContent(wanted)
         ? new SigningVerdict.Repeat(last.get().signature())
         : new SigningVerdict.Refused(ConsensusRejections.conflictsWithSignedMessage(position));
-  }
-
-  /**
-   * Returns a copy of this record in which the count of messages signed at its height ({@code
-   * ordinal}) is {@code messages}. This aligns the count with the write-ahead log after a restart,
-   * if the record holds no signed message.
-   */
-  SignRecord withMessageCount(long messages) {
-    return new SignRecord(chain, validator, watermark, last, messages, lastHeight);
   }
 
   /**

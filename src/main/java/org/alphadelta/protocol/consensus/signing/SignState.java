@@ -23,4 +23,7 @@ public interface SignState {
    * the new record.
    */
   void store(SignRecord record) throws IOException;
+
+  /** Releases any open file. */
+  default void close() {}
 }

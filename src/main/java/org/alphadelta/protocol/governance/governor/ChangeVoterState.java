@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.governance.governor;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +11,6 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.CommitteeHistory;
-import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeRules;
 import org.alphadelta.protocol.governance.GovernanceContext;
 import org.alphadelta.protocol.governance.GovernanceOutcome;
@@ -21,7 +19,6 @@ import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.governance.ValidatorChanges;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotAbandoned;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotCast;
-import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotCounted;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeProposed;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeRequested;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.DeltaFollowed;
@@ -37,16 +34,13 @@ import org.pcollections.TreePMap;
  * @param recorded for each change, the number of its {@link ChangeEvent#steps} in the journal
  * @param followed for each chain, the number of changes that Delta has followed
  * @param requests the own proposal and the own request that are not on chain yet
- * @param ballots the own Yes votes that are not on chain yet, by change. A No is signed only once,
- *     so it is not kept.
  */
 public record ChangeVoterState(
     TreePMap<Hash, Integer> recorded,
     TreePMap<Hash, Integer> followed,
-    List<ChangeRequested> requests,
-    TreePMap<Hash, BallotCast> ballots) {
+    List<ChangeRequested> requests) {
   public static final ChangeVoterState EMPTY =
-      new ChangeVoterState(TreePMap.empty(), TreePMap.empty(), List.of(), TreePMap.empty());
+      new ChangeVoterState(TreePMap.empty(), TreePMap.empty(), List.of());
 
   /** The most steps in one journal write. A node that starts from a snapshot may find many. */
   public static final int MAX_STEPS = 1_000;
@@ -54,31 +48,22 @@ public record ChangeVoterState(
   /** The code of the refusal of a command while an earlier one is still being sent. */
   public static final String STILL_SENDING = "still-sending";
 
-  public ChangeVoterState withoutBallots() {
-    return with(requests, TreePMap.empty());
-  }
-
   public ChangeVoterState withEvent(ChangeEvent event) {
     return switch (event) {
       case ChangeRequested e ->
           with(
-              Stream.concat(requestsWithout(e.chain(), e.change()).stream(), Stream.of(e)).toList(),
-              ballots);
-      case RequestAbandoned e -> with(requestsWithout(e.chain(), e.change()), ballots);
-      case BallotCast e ->
-          with(
-              requests, e.ballot() == Ballot.YES ? ballots.plus(e.id(), e) : ballots.minus(e.id()));
-      case BallotAbandoned e -> with(requests, ballots.minus(e.id()));
+              Stream.concat(requestsWithout(e.chain(), e.change()).stream(), Stream.of(e))
+                  .toList());
+      case RequestAbandoned e -> with(requestsWithout(e.chain(), e.change()));
+      case BallotCast e -> this;
+      case BallotAbandoned e -> this;
       case DeltaFollowed e ->
-          new ChangeVoterState(recorded, increment(followed, e.chain()), requests, ballots);
+          new ChangeVoterState(recorded, increment(followed, e.chain()), requests);
       case Step step ->
           new ChangeVoterState(
               increment(recorded, step.id()),
               followed,
-              requests.stream().filter(own -> !showsInclusionOf(step, own)).toList(),
-              findPendingBallot(step.id()).filter(own -> showsInclusionOf(step, own)).isPresent()
-                  ? ballots.minus(step.id())
-                  : ballots);
+              requests.stream().filter(own -> !showsInclusionOf(step, own)).toList());
     };
   }
 
@@ -87,9 +72,7 @@ public record ChangeVoterState(
    * been given. Ask only the result what this validator is sending.
    */
   public ChangeVoterState withOnlyDecisionsOf(Predicate<PublicKey> isOwn) {
-    return with(
-        requests.stream().filter(one -> isOwn.test(one.sender())).toList(),
-        ballots.minusAll(Maps.filterValues(ballots, one -> !isOwn.test(one.voter())).keySet()));
+    return with(requests.stream().filter(one -> isOwn.test(one.sender())).toList());
   }
 
   /**
@@ -142,38 +125,10 @@ public record ChangeVoterState(
                     .map(own -> stillSending("an earlier change (" + own.change().kind() + ")")));
   }
 
-  /**
-   * Returns why this validator must not send a new vote now. Only a withdrawal may follow a vote.
-   */
-  public Optional<Rejection> checkMaySend(
-      BallotCast vote, GovernanceContext next, GovernanceState state) {
-    boolean withdraws =
-        vote.ballot() == Ballot.NO
-            && state
-                .changes()
-                .get(vote.id())
-                .filter(one -> one.proposer().equals(vote.voter()))
-                .isPresent();
-    return findRejection(vote, next, state)
-        .or(
-            () ->
-                findPendingBallot(vote.id())
-                    .filter(own -> own.ballot() != vote.ballot() && !withdraws)
-                    .map(
-                        own ->
-                            stillSending(
-                                "its " + own.ballot() + " on this change, which is final")));
-  }
-
   /** Returns whether the same proposal or request is already being sent. */
   public boolean isSending(ChangeRequested asked) {
     return requests.stream()
         .anyMatch(own -> own.chain().equals(asked.chain()) && own.change().equals(asked.change()));
-  }
-
-  /** Returns whether this validator is sending a Yes on a change. */
-  public boolean isSendingYes(Hash change) {
-    return ballots.containsKey(change);
   }
 
   /**
@@ -197,12 +152,6 @@ public record ChangeVoterState(
             .ifPresent(why -> events.add(new RequestAbandoned(chain, own.change(), why)));
       }
     }
-    for (BallotCast own : ballots.values()) {
-      if (own.chain().equals(chain) && state.changes().get(own.id()).isPresent()) {
-        findRejection(own, next, state)
-            .ifPresent(why -> events.add(new BallotAbandoned(chain, own.id(), why.message())));
-      }
-    }
     return events;
   }
 
@@ -211,7 +160,8 @@ public record ChangeVoterState(
     return findRejection(ChangeRules.propose(next, state, own.sender(), 0, own.change()));
   }
 
-  private static Optional<Rejection> findRejection(
+  /** Returns why the chain would refuse a vote, if it would. */
+  public static Optional<Rejection> findRejection(
       BallotCast own, GovernanceContext next, GovernanceState state) {
     return findRejection(ChangeRules.vote(next, state, own.voter(), own.id(), own.ballot()));
   }
@@ -235,29 +185,18 @@ public record ChangeVoterState(
         && e.height() > own.height();
   }
 
-  private static boolean showsInclusionOf(Step step, BallotCast own) {
-    return step instanceof BallotCounted e
-        && e.voter().equals(own.voter())
-        && e.ballot() == own.ballot();
-  }
-
   /** The chain allows a validator one open proposal and one open request. */
   private static boolean isSameChainAndCategory(
       ChangeRequested own, Hash chain, ValidatorChange change) {
     return own.chain().equals(chain) && own.change().needsNoVotes() == change.needsNoVotes();
   }
 
-  private Optional<BallotCast> findPendingBallot(Hash change) {
-    return Optional.ofNullable(ballots.get(change));
-  }
-
   private List<ChangeRequested> requestsWithout(Hash chain, ValidatorChange change) {
     return requests.stream().filter(own -> !isSameChainAndCategory(own, chain, change)).toList();
   }
 
-  private ChangeVoterState with(
-      List<ChangeRequested> newRequests, TreePMap<Hash, BallotCast> newBallots) {
-    return new ChangeVoterState(recorded, followed, newRequests, newBallots);
+  private ChangeVoterState with(List<ChangeRequested> newRequests) {
+    return new ChangeVoterState(recorded, followed, newRequests);
   }
 
   private static TreePMap<Hash, Integer> increment(TreePMap<Hash, Integer> counts, Hash key) {

@@ -52,8 +52,7 @@ import org.pcollections.TreePMap;
  *       not have passed.
  * </ul>
  *
- * <p>With a local key, a vote is decided by its event. With a remote signer, the event only records
- * what the signer has signed.
+ * <p>The signer decides a vote. Its event only records what was signed.
  */
 public final class GovernorState {
   public static final GovernorState EMPTY =
@@ -184,29 +183,6 @@ public final class GovernorState {
   }
 
   /**
-   * Returns the Yes votes that this validator has recorded in its journal but that are not on chain
-   * yet. The caller must sign and send them, even after a restart. {@code height} is the earliest
-   * height that can include them.
-   *
-   * <p>A No or an Abstain is never signed again. This journal may be an old copy, whose vote the
-   * operator has since replaced. That cannot happen to a Yes, which is final.
-   */
-  public List<VoteCast> yesVotesToSend(
-      Hash chain, GovernanceState state, PublicKey self, long height) {
-    return state.openProposals().stream()
-        .filter(p -> height <= p.votingEndsHeight())
-        .flatMap(p -> ownVote(p.id()).stream())
-        .filter(v -> v.ballot() == Ballot.YES && v.chain().equals(chain))
-        .filter(
-            v ->
-                state
-                    .vote(v.proposal(), self)
-                    .flatMap(cast -> Governance.checkBallotChange(cast, v.ballot()))
-                    .isEmpty())
-        .toList();
-  }
-
-  /**
    * Returns the readiness reports that this validator has recorded in its journal but that are not
    * on chain yet. Reports whose deadline has passed are left out.
    */
@@ -238,17 +214,10 @@ public final class GovernorState {
   }
 
   private GovernorDecision castVote(GovernorCommand.CastVote c) {
-    Optional<Ballot> decided = ownVote(c.proposal()).map(VoteCast::ballot);
-    if (c.ballot() != Ballot.YES && decided.filter(b -> b == Ballot.YES).isPresent()) {
-      return new Refused(GovernanceRejections.yesIsFinal(c.ballot()));
-    }
     GovernanceOutcome rules =
         Governance.vote(c.context(), c.state(), c.self(), c.proposal(), c.ballot(), c.proposal());
     if (rules instanceof GovernanceOutcome.Refused refused) {
       return new Refused(refused.rejection());
-    }
-    if (decided.filter(b -> b == c.ballot()).isPresent()) {
-      return new Decided(List.of()); // the first attempt may never have reached the chain
     }
     Hash chain = c.context().chain().genesis();
     List<GovernorEvent> events = new ArrayList<>();
@@ -265,7 +234,6 @@ public final class GovernorState {
         events.add(own);
       }
     }
-    events.add(new VoteCast(chain, c.proposal(), c.ballot(), Optional.of(c.self())));
     return new Decided(events);
   }
 

@@ -71,7 +71,7 @@ public record Watermarks(HomeLayout home) {
                         .canonical()
                         .hex()));
     marker().set(lines);
-    new SigningOrigin(new FileDisk(), home, new ValidatorId(key)).markSuspended();
+    SigningHold.of(home).bypassedMarker().set(List.of(SigningOrigin.recoveryAdvice(home)));
   }
 
   /**
@@ -107,8 +107,7 @@ public record Watermarks(HomeLayout home) {
     List<SignRecord> raised = computeRaisedSigningStates();
     raised.forEach(record -> FileSignState.overwrite(new FileDisk(), home, record));
     if (hasForgedPositions()) {
-      new SigningOrigin(new FileDisk(), home, readForgedPositions().getFirst().validator())
-          .clearSuspended();
+      SigningHold.of(home).bypassedMarker().clear();
       marker().clear();
     }
     return raised;

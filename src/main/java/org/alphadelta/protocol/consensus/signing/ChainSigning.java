@@ -12,17 +12,22 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.crypto.MissingKey;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.Vote;
 
 /**
- * The node's side of a signing state that a remote signer owns (consensus rule 31). The node stores
- * no signature. It recalls the state, and then sends each request without waiting for the one
- * before. After any failure it recalls the state again, and repeats the requests above it.
+ * The engine's side of the validator's signing state on one chain, which the signer owns (consensus
+ * rule 31). It recalls that state, and then sends each request without waiting for the one before.
+ * After any failure it recalls the state again, and repeats the requests above it.
+ *
+ * <p>Calls may block on the disk, and must not be concurrent. After an exception, the engine stops.
  */
-final class RemoteSigning implements SigningOwner {
+public final class ChainSigning {
   /** The most requests that await their answer. A distant signer can be many heights behind. */
   static final int MAX_OPEN = 60;
 
@@ -37,10 +42,10 @@ final class RemoteSigning implements SigningOwner {
 
   private record Recall(Optional<OwnMessage> shown, SignerChannel.Reply<SignRecord> reply) {}
 
-  /**
-   * The node's own file. It says only that a signer owns the state, and whether the node has left.
-   */
-  private final MessageSigner stub;
+  private final ChainId chain;
+  private final ValidatorKeys keys;
+  private final SignState home;
+  private Optional<SignRecord> stub = Optional.empty();
 
   private final SignerChannel channel;
   private final VoteGaps gaps;
@@ -66,57 +71,84 @@ final class RemoteSigning implements SigningOwner {
   private boolean isMember;
   private boolean signed;
 
-  RemoteSigning(MessageSigner stub, SignerChannel channel, boolean hasSiblings) {
+  /** {@code home} says only whether the chain has a state, and whether the validator has left. */
+  public ChainSigning(
+      ChainId chain,
+      ValidatorKeys keys,
+      SignState home,
+      SignerChannel channel,
+      boolean hasSiblings) {
+    this.chain = chain;
+    this.keys = keys;
+    this.home = home;
     this.hasSiblings = hasSiblings;
     this.gaps = new VoteGaps(hasSiblings);
-    this.stub = stub;
     this.channel = channel;
   }
 
-  @Override
-  public boolean holdsKey(PublicKey key) {
-    return stub.holdsKey(key);
+  /** A missing state means that the disk was lost or restored (consensus rule 25). */
+  private SignRecord loadStub() throws IOException, SafetyViolation {
+    stub = stub.isPresent() ? stub : home.load();
+    return stub.orElseThrow(
+        () ->
+            new SafetyViolation(
+                "the signing state of "
+                    + chain
+                    + " is missing. Was the disk restored from a backup? Refusing to sign; see docs/monitoring/damage.md"));
   }
 
-  @Override
+  private void storeStub(SignRecord next) throws IOException, SafetyViolation {
+    if (!next.equals(loadStub())) {
+      home.store(next);
+      stub = Optional.of(next);
+    }
+  }
+
+  public boolean holdsKey(PublicKey key) {
+    return keys.holds(key);
+  }
+
+  /**
+   * Returns the key that signs a height. It is empty if the committee does not name this validator,
+   * if the key's file is missing, or above the last signable height.
+   */
   public Optional<PublicKey> keyFor(long at, Committee committee)
       throws IOException, SafetyViolation {
-    Optional<PublicKey> key = stub.keyFor(at, committee);
+    // A rebuilt node may reach this height before its signer has told it of a rotated key.
+    Optional<PublicKey> key =
+        keys.keyIn(committee)
+            .filter(named -> keys.get(named).filter(MissingKey.class::isInstance).isEmpty());
+    if (key.isPresent() && loadStub().isAboveLastSigningHeight(at)) {
+      key = Optional.empty();
+    }
     // A recall shows the signer that the key has left. No further request would.
     mustRecall |= isMember && key.isEmpty();
     isMember = key.isPresent();
     return key;
   }
 
-  @Override
-  public Optional<OwnMessage> reconcileLogAtHeightStart(
-      long next, List<OwnMessage> logged, long count) throws IOException, SafetyViolation {
-    stub.loadRecord()
-        .last()
-        .ifPresent(this::reconcileSeenSignature); // from the time before the signer
-    stub.updateAndStoreRecord(SignRecord::toRemoteSignerStub);
+  /** Starts a height, for which the write-ahead log holds these messages of the validator. */
+  public void startHeight(long next, List<OwnMessage> logged) throws IOException, SafetyViolation {
+    loadStub().last().ifPresent(this::reconcileSeenSignature); // from before the key was moved
+    storeStub(loadStub().toRemoteSignerStub());
     logged.forEach(this::reconcileSeenSignature);
     height = next;
     due.clear();
     gaps.setQueuedHeight(0);
     mustRestore = true;
-    return Optional.empty();
   }
 
-  @Override
-  public Outcome sign(SignRequest request) {
+  /** Asks for a signature at the current height, which {@link #pollReplies} may then bring. */
+  public void sign(SignRequest request) {
     due.putIfAbsent(request.position(), request);
     due.keySet().removeIf(old -> request.position().round() - old.round() > MAX_ROUNDS_LATE);
     gaps.setQueuedHeight(height);
-    return new Outcome.Queued();
   }
 
-  @Override
   public VoteGaps voteGaps() {
     return gaps;
   }
 
-  @Override
   public boolean hasSignedSinceStart() {
     return signed;
   }
@@ -124,7 +156,6 @@ final class RemoteSigning implements SigningOwner {
   /**
    * Another node of this validator may have asked for the signature, so the signer must judge it.
    */
-  @Override
   public void reconcileSeenSignature(OwnMessage seen) {
     if (known.map(record -> record.contradicts(seen)).orElse(true)
         && unexplained
@@ -135,25 +166,20 @@ final class RemoteSigning implements SigningOwner {
     }
   }
 
-  @Override
-  public boolean mayLackOwnMessages(long at) {
-    return true;
-  }
-
-  @Override
+  /** Durably ends all signing above a height, at which the validator has left the chain. */
   public void forbidSigningAbove(long last) throws IOException, SafetyViolation {
-    stub.updateAndStoreRecord(record -> record.toRemoteSignerStub().withLastSignableHeight(last));
+    storeStub(loadStub().toRemoteSignerStub().withLastSignableHeight(last));
     due.keySet().removeIf(position -> position.height() > last);
     channel.reportChainLeft();
     gaps.ignoreHeightsAbove(last);
   }
 
-  @Override
+  /** The signer may have signed for another node of the validator. */
   public void onRoundStalled() {
     mustRecall = true;
   }
 
-  @Override
+  /** Returns whether {@link #pollReplies} must be called again, even if nothing else happens. */
   public boolean needsPolling() {
     return isRecallDue() || recall.isPresent() || !open.isEmpty();
   }
@@ -162,14 +188,15 @@ final class RemoteSigning implements SigningOwner {
     return mustRecall || unexplained.isPresent();
   }
 
-  @Override
+  /**
+   * Returns what the signer has sent since the last call. Its messages may be of earlier heights.
+   */
   public Optional<HeightMemory> pollReplies() {
     List<OwnMessage> messages = new ArrayList<>();
     try {
-      pollSignatures(messages);
-      pollSigningStateReply();
-      known.ifPresent(record -> unexplained = unexplained.filter(record::contradicts));
+      takeAnswers(messages);
       sendDueRequests();
+      takeAnswers(messages); // a signer in this process has answered already
     } catch (SignerUnavailable | SignerRefused failure) {
       abandonOpenRequests();
     }
@@ -182,6 +209,12 @@ final class RemoteSigning implements SigningOwner {
       news = news.with(message);
     }
     return Optional.of(news);
+  }
+
+  private void takeAnswers(List<OwnMessage> messages) {
+    pollSignatures(messages);
+    pollSigningStateReply();
+    known.ifPresent(record -> unexplained = unexplained.filter(record::contradicts));
   }
 
   private void pollSignatures(List<OwnMessage> messages) {
