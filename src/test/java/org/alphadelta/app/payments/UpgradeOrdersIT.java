@@ -131,6 +131,7 @@ class UpgradeOrdersIT {
     List<LiveMember> others = network.members().subList(0, 3);
     network.stop(others);
     String id = place(payer, order("delta", 1));
+    assertThat(lookUp(payer, "alpha", id).isMissingNode()).as("on the other chain").isTrue();
     Map<String, Object> limited = order("delta", 10);
     limited.put("last_valid_height", 1_000_000);
     String withHeight = place(payer, limited);

@@ -7,6 +7,7 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.javadsl.AbstractOnMessageBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import com.google.common.collect.Lists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -41,7 +42,6 @@ import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.transaction.Draft;
 import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Predecessor;
-import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
@@ -71,8 +71,9 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
   /** The orders that a mempool lacks, or empty if it has not answered. */
   private record Compared(ChainId chain, Optional<Mempool.Missing> missing) implements Command {}
 
-  /** The first of {@code missing} has been signed again, or was refused. */
-  private record Renewed(ChainId chain, List<Transaction> missing, Optional<Outcome> outcome)
+  /** The first of {@code missing} has been signed again at a height, or was refused. */
+  private record Renewed(
+      ChainId chain, long height, List<Transaction> missing, Optional<Outcome> outcome)
       implements Command {}
 
   private static final Duration SWEEP_INTERVAL = Duration.ofMillis(250);
@@ -81,6 +82,10 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
   /** The refusals of a signed attempt whose sequence number another machine has just taken. */
   private static final Set<String> OVERTAKEN =
       Set.of(LedgerRejections.SEQUENCE_TAKEN, LedgerRejections.WRONG_SEQUENCE);
+
+  /** The refusals that say nothing about one order. */
+  private static final Set<String> UNANSWERED =
+      Set.of(CommandResult.NOT_READY, RequestDeadline.PASSED.code());
 
   private static final Rejection KEY_GONE =
       Rejection.of(
@@ -93,6 +98,7 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
   private final RunningChains chains;
   private final OrderBook book;
   private final KnownUpgrades upgrades;
+  private final RefusedOrders refused;
 
   /** Signs the orders for each target chain that has taken any before it opened. */
   private final Map<ChainId, OwnTransactions> paused = new LinkedHashMap<>();
@@ -120,6 +126,7 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
     this.chains = chains;
     this.book = book;
     this.upgrades = new KnownUpgrades(environment.node());
+    this.refused = new RefusedOrders(environment.monotonicClock());
     book.restore();
     scheduleSweep();
   }
@@ -259,8 +266,8 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
 
   private static boolean isOvertaken(Outcome outcome) {
     return outcome.signed().isPresent()
-        && outcome.result() instanceof CommandResult.Refused refused
-        && OVERTAKEN.contains(refused.code());
+        && outcome.result() instanceof CommandResult.Refused refusal
+        && OVERTAKEN.contains(refusal.code());
   }
 
   /** Closes the orders that have ended, and asks the mempool which of the others it lacks. */
@@ -270,6 +277,7 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
       return;
     }
     ChainId chain = running.get();
+    refused.forgetExpired();
     List<Transaction> open = new ArrayList<>();
     for (KeptOrder order : book.listOpen()) {
       if (order.chain().kind() == kind && !closeIfEnded(order, chain)) {
@@ -328,12 +336,13 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
   /** Has the first missing order signed again that can be paid. One at a time keeps their order. */
   private void renewFirst(ChainId chain, List<Transaction> missing) {
     Optional<ActorRef<Mempool.Command>> mempool = chains.findMempool(chain);
+    long height = chains.findView(chain).map(LedgerView::height).orElse(0L);
     for (int i = 0; i < missing.size() && mempool.isPresent(); i++) {
       List<Transaction> rest = missing.subList(i, missing.size());
       Optional<KeptOrder> order =
           book.findOpen(KeptOrder.nameOf(chain.kind(), rest.getFirst().payload()));
       Optional<Predecessor> proof = order.flatMap(open -> prepareRenewalOrClose(open, chain));
-      if (proof.isPresent()) {
+      if (proof.isPresent() && !refused.isHeld(order.orElseThrow().name(), height)) {
         Draft draft = order.orElseThrow().draftFor(chain);
         RequestDeadline deadline = RequestDeadline.after(ASK_TIMEOUT);
         Replies.<Mempool.Command, Outcome, Command>askAndPipeToSelf(
@@ -341,7 +350,7 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
             mempool.get(),
             replyTo -> new Mempool.Sign(new Request(draft, deadline, false, proof, replyTo::tell)),
             ASK_TIMEOUT,
-            outcome -> new Renewed(chain, List.copyOf(rest), outcome));
+            outcome -> new Renewed(chain, height, List.copyOf(rest), outcome));
         return;
       }
     }
@@ -371,26 +380,34 @@ public final class OrderKeeper extends AbstractOnMessageBehavior<OrderKeeper.Com
     return Optional.empty();
   }
 
-  /** Without a signature, the signer is away, and the other orders wait for the next sweep too. */
+  /** If the signer or the mempool is away, the other orders wait for the next sweep too. */
   private void onRenewed(Renewed renewed) {
-    Optional<SignedTransaction> signed = renewed.outcome().flatMap(Outcome::signed);
-    boolean isAccepted =
-        renewed.outcome().filter(end -> end.result() instanceof CommandResult.Accepted).isPresent();
-    Optional<KeptOrder> successor = signed.map(KeptOrder::new);
-    if (isAccepted && book.findOpen(successor.orElseThrow().name()).isPresent()) {
-      book.put(successor.get());
-    }
+    List<Transaction> rest =
+        renewed.outcome().map(outcome -> recordRenewal(renewed, outcome)).orElse(List.of());
+    renewFirst(renewed.chain(), rest);
+  }
+
+  /** Returns the orders with which the sweep goes on. */
+  private List<Transaction> recordRenewal(Renewed renewed, Outcome outcome) {
     List<Transaction> missing = renewed.missing();
-    boolean isFull =
-        renewed
-            .outcome()
-            .filter(
-                end ->
-                    end.result() instanceof CommandResult.Refused refused
-                        && refused.code().equals(LedgerRejections.MEMPOOL_FULL))
-            .isPresent();
-    renewFirst(
-        renewed.chain(),
-        signed.isEmpty() || isFull ? List.of() : missing.subList(1, missing.size()));
+    List<KeptOrder.Name> names =
+        Lists.transform(missing, one -> KeptOrder.nameOf(renewed.chain().kind(), one.payload()));
+    if (!(outcome.result() instanceof CommandResult.Refused refusal)) {
+      if (book.findOpen(names.getFirst()).isPresent()) {
+        book.put(new KeptOrder(outcome.signed().orElseThrow()));
+      }
+    } else if (UNANSWERED.contains(refusal.code())) {
+      return List.of();
+    } else if (refusal.code().equals(LedgerRejections.MEMPOOL_FULL)) {
+      names.forEach(name -> refused.holdUntilBlockAfter(name, renewed.height()));
+      return List.of();
+    } else if (!isOvertaken(outcome)) {
+      if (outcome.signed().isPresent() || refusal.code().equals(LedgerRejections.NONCE_PENDING)) {
+        refused.holdUntilBlockAfter(names.getFirst(), renewed.height());
+      } else {
+        refused.hold(names.getFirst());
+      }
+    }
+    return missing.subList(1, missing.size());
   }
 }
