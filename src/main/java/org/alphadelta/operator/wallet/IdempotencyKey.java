@@ -1,5 +1,6 @@
 package org.alphadelta.operator.wallet;
 
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -14,11 +15,12 @@ import org.alphadelta.protocol.ledger.state.Receipt;
 public record IdempotencyKey(String text) {
   /**
    * A character without a glyph, a space that is not U+0020, or a space at either end. The ranges
-   * are those of Unicode's Default_Ignorable_Code_Point that the categories do not cover.
+   * are those of Unicode's Default_Ignorable_Code_Point that the categories do not cover, and the
+   * blank Braille pattern.
    */
   private static final Pattern INVISIBLE =
       Pattern.compile(
-          "[\\p{Cc}\\p{Cf}\\p{Z}\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{3164}\\x{FE00}-\\x{FE0F}\\x{FFA0}\\x{E0000}-\\x{E0FFF}&&[^ ]]|^ | \\z");
+          "[\\p{Cc}\\p{Cf}\\p{Z}\\x{34F}\\x{115F}\\x{1160}\\x{17B4}\\x{17B5}\\x{180B}-\\x{180F}\\x{2065}\\x{2800}\\x{3164}\\x{FE00}-\\x{FE0F}\\x{FFA0}\\x{FFF0}-\\x{FFF8}\\x{E0000}-\\x{E0FFF}&&[^ ]]|^ | \\z");
 
   /** Fails with exit code 2 for a blank key, such as an unset variable. */
   public IdempotencyKey {
@@ -35,10 +37,18 @@ public record IdempotencyKey(String text) {
   /**
    * Returns the nonces of this key as it was in a list with Windows line ends, a byte order mark,
    * or a space beside each separator. Release 0.5.0 has paid those, and a list that is saved again
-   * or cleaned loses the character.
+   * or cleaned loses the character. Some programs also store an accent apart from its letter.
    */
   List<Bytes> listNoncesFromUncleanFiles() {
-    return Stream.of(text + "\r", "\uFEFF" + text, "\uFEFF" + text + "\r", text + " ", " " + text)
+    return Stream.of(
+            text + "\r",
+            "\uFEFF" + text,
+            "\uFEFF" + text + "\r",
+            text + " ",
+            " " + text,
+            Normalizer.normalize(text, Normalizer.Form.NFC),
+            Normalizer.normalize(text, Normalizer.Form.NFD))
+        .filter(variant -> !variant.equals(text))
         .map(Receipt::nonceOf)
         .toList();
   }

@@ -24,7 +24,10 @@ class InvisibleKeyTest extends WalletFixture {
     "order%s17, 00A0",
     "order%s17, 0009",
     "order%s17, 200B",
+    "order%s17, 2065",
+    "order%s17, 2800",
     "order%s17, 3164",
+    "order%s17, FFF0",
     "order%s17, E0041",
     "%sorder-17, 0020",
     "order-17%s, 0020"
@@ -63,6 +66,14 @@ class InvisibleKeyTest extends WalletFixture {
     assertThat(pay(keepsIt ? key : "order-17").json().path("transaction").asText())
         .isEqualTo(paid.id().hex());
     assertThat(node.offered).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"m\u00FCller, mu\u0308ller", "mu\u0308ller, m\u00FCller"})
+  void aKeyWhoseAccentsAreEncodedOtherwiseDoesNotPayAgain(String first, String repeat) {
+    pay(first).exitsWith(0);
+    pay(repeat).exitsWith(0);
+    assertThat(node.received()).isEqualTo(250);
   }
 
   @Test
