@@ -4,12 +4,14 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.api.json.StateApi.AccountJson;
+import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.operator.client.ProvenChain;
 import org.alphadelta.operator.client.ProvenChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -62,16 +64,38 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
         chains().reconnectAndFollowUpgrade();
         return request.get();
       } catch (OperatorError failure) {
-        if (!isPatient || !delivery.prover().deadline().awaitNextPoll()) {
+        boolean isLeft = failure.hasCode(LeftBehind.CODE);
+        boolean mayWait = isPatient && (!isLeft || delivery.waits());
+        if (!mayWait || !delivery.prover().deadline().awaitNextPoll()) {
           throw new OperatorError(
-              failure.toInconclusive().exitCode(), failure.lines().getFirst() + " " + UNPAID);
+              (isLeft ? failure : failure.toInconclusive()).exitCode(),
+              failure.lines().getFirst() + " " + UNPAID);
         }
       }
     }
   }
 
   ProvenChain proveRunningChain(ChainKind kind) {
-    return chains().fetchProvenHead(chains().runningChain(kind), delivery.payer().key());
+    try {
+      return chains().fetchProvenHead(chains().runningChain(kind), delivery.payer().key());
+    } catch (OperatorError unproven) {
+      throw unproven.exitCode() == ExitCode.UNREACHABLE
+          ? unproven
+          : findLeftBehindRefusal(kind).orElse(unproven);
+    }
+  }
+
+  /**
+   * A node that has only an upgrade's certificate can prove neither its newest block nor the split.
+   * It says why if it is asked for its current state.
+   */
+  private Optional<OperatorError> findLeftBehindRefusal(ChainKind kind) {
+    try {
+      chains().node().get("/network/" + kind + "/mempool/account/" + delivery.payer().key().hex());
+      return Optional.empty();
+    } catch (OperatorError refusal) {
+      return refusal.hasCode(LeftBehind.CODE) ? Optional.of(refusal) : Optional.empty();
+    }
   }
 
   Look proveChainAndReceipt(ChainKind kind, Payload payload) throws InterruptedException {
@@ -100,7 +124,13 @@ public record PaymentChecks(Delivery delivery, int keySince, boolean afterSplit)
   /** Sends exactly this transaction, unless its outcome is known already. */
   public TransactionReport sendUnlessOutcomeKnown(Transaction transaction)
       throws InterruptedException {
-    Look look = proveChainAndReceipt(transaction.chain().kind(), transaction.payload());
+    Look look;
+    try {
+      look = proveChainAndReceipt(transaction.chain().kind(), transaction.payload());
+    } catch (OperatorError failure) {
+      // Exit code 3 would say that the transaction can never count, but it may have been paid.
+      throw failure.toInconclusive();
+    }
     ProvenChain chain = look.chain();
     boolean isHere = chain.id().equals(transaction.chain());
     Optional<TxOutcome> outcome =

@@ -191,6 +191,22 @@ class LeftNodeAnswersIT {
 
     assertThat(last.newestHeight()).isLessThan(upgrade.activation());
     assertRefuses(last);
+    Path key = directory.resolve("payer.key");
+    KeyFile.writePlain(key, movers.getFirst().validatorKeys());
+    for (String payer :
+        List.of(
+            "--home " + last.home(),
+            "--home " + last.home() + " --idempotency-key rent",
+            "--key " + key + " --node " + last.node())) {
+      Typed typed = adn("tx transfer --chain alpha --to %s --amount 1 %s", payee(), payer);
+      assertThat(typed.exitsWith(ExitCode.NO).err()).contains(WAYS_ON);
+    }
+    // The node cannot tell whether a block before the split has paid this file.
+    Path file = directory.resolve("pay.tx");
+    Files.writeString(
+        file, "{\"transaction\":\"" + sign(last, movers.get(1), ALPHA).canonical().hex() + "\"}");
+    assertThat(adn("tx send %s --node %s", file, last.node()).exitsWith(ExitCode.CANNOT_TELL).err())
+        .contains(WAYS_ON);
   }
 
   @Test
