@@ -123,8 +123,9 @@ final class TxShow extends AdnCommand {
 
   private int printReport(TransactionReport report) throws IOException {
     TransactionText shown = new TransactionText(report);
-    print(shown.toTable(pins.isPresent()), shown.toJson(pins.isPresent()));
-    if (!StandardOutput.isCut(shell().out())) {
+    boolean hasReader =
+        tryPrint(shown.toTable(pins.isPresent()).lines(), shown.toJson(pins.isPresent()));
+    if (hasReader && !StandardOutput.isCut(shell().out())) {
       AttemptNote.finishProven(NoteFolders.of(shell().environment()), report);
     }
     if (report.isProven() || !wantsProof()) {

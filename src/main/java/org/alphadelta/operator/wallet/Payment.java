@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.StateApi.AccountJson;
 import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.operator.client.ProvenChain;
@@ -94,6 +95,17 @@ public final class Payment {
     if (outcome.get() instanceof TxOutcome.Included) {
       return Verdicts.toReport(attempt, outcome.get());
     }
+    // With --after-split, the attempt was never meant to count, so the split has not ended it.
+    if (outcome.get() instanceof TxOutcome.Missed(Optional<TxOutcome.Included> late)
+        && preflight.afterSplit()
+        && chains.isRunning(open.chain())) {
+      if (late.isPresent()) {
+        return Verdicts.toReport(late.get());
+      }
+      if (preflight.readWithRetry(() -> isInMempool(open))) {
+        return TransactionReport.of(open, Optional.empty()).withPendingStatus();
+      }
+    }
     Lost lost = new Lost(attempt, outcome.get());
     if (!isExact) {
       return payUntilProven(Optional.of(lost));
@@ -102,6 +114,14 @@ public final class Payment {
             || !canRetryOn(lost, chains.runningChain(order.chain()))
         ? Verdicts.toReport(attempt, outcome.get())
         : payExactly(attempt.sequence());
+  }
+
+  private boolean isInMempool(Transaction sent) {
+    return chains
+        .reader(sent.chain())
+        .fetchStatusIfIndexed(sent.id())
+        .filter(known -> known.status() == TransactionStatus.PENDING)
+        .isPresent();
   }
 
   private TransactionReport payExactly(long sequence) throws InterruptedException {
@@ -121,7 +141,7 @@ public final class Payment {
     boolean mayWait;
     PaymentChecks.Look look;
     do {
-      look = preflight.proveChainAndReceipt(order.chain(), terms);
+      look = proveChainAndReceipt(lost);
       ProvenChain chain = look.chain();
       if (look.receipt().isPresent()) {
         return lost.isPresent()
@@ -165,6 +185,18 @@ public final class Payment {
     }
     preflight.requireNotClosedByUpgrade(look.chain());
     throw deadline.timeoutError("the node to take the transfer", PaymentChecks.UNPAID);
+  }
+
+  private PaymentChecks.Look proveChainAndReceipt(Optional<Lost> lost) throws InterruptedException {
+    try {
+      return preflight.proveChainAndReceipt(order.chain(), terms);
+    } catch (OperatorError failure) {
+      // The attempt is lost, but the node has the order, and signs it again.
+      if (lost.isPresent() && delivery.payer().keepsOrders()) {
+        throw delivery.outcomeUnknownError(lost.get().transaction());
+      }
+      throw failure;
+    }
   }
 
   /**

@@ -130,6 +130,8 @@ final class ScriptedNode implements AutoCloseable {
   final Path home;
   final Path state;
   volatile boolean hasRemoteSigner;
+  volatile boolean isDeltaOpen = true;
+  volatile boolean hasKeys = true;
   private final Queue<Function<SignedTransaction, CommandResult>> script =
       new ConcurrentLinkedQueue<>();
   private final NodePort port =
@@ -333,7 +335,7 @@ final class ScriptedNode implements AutoCloseable {
         ((TransactionWatch) arguments[0]).endWait();
         yield null;
       }
-      case "keys" -> Optional.of(ValidatorKeys.of(KEY));
+      case "keys" -> hasKeys ? Optional.of(ValidatorKeys.of(KEY)) : Optional.empty();
       case "accountAfterPending" -> CompletableFuture.completedFuture(available);
       case "broadcast" -> CompletableFuture.completedFuture(take((SignedTransaction) arguments[0]));
       case "signAndSubmit" -> CompletableFuture.completedFuture(sign((Draft) arguments[1]));
@@ -368,6 +370,9 @@ final class ScriptedNode implements AutoCloseable {
   }
 
   private Optional<LedgerView> view(PairSelector name, ChainKind kind) {
+    if (kind == ChainKind.DELTA && !isDeltaOpen) {
+      return Optional.empty();
+    }
     int wanted = name.generation().orElse(stored.getLast().pair().id().generation());
     return stored.stream()
         .filter(one -> one.pair().id().generation() == wanted)

@@ -84,14 +84,7 @@ class UnfinishedPaymentTest extends WalletFixture {
   void aResultThatCannotBePrintedLeavesTheAttemptOpen() throws IOException {
     Writer closed = Writer.nullWriter();
     closed.close();
-    node.user()
-        .root(new PrintWriter(closed), new PrintWriter(Writer.nullWriter()))
-        .execute(
-            Typed.words(
-                "tx transfer --chain alpha --to %s --key %s --node %s " + PAY,
-                ScriptedNode.TO,
-                node.key,
-                node.url()));
+    payInto(new PrintWriter(closed), PAY);
     assertThat(node.received()).isEqualTo(250);
 
     node.pay("key", PAY).exitsWith(0);
@@ -102,20 +95,58 @@ class UnfinishedPaymentTest extends WalletFixture {
   @ParameterizedTest
   @CsvSource({"1, 0, 500", "0, 4, 250"})
   void aPipeMustTakeTheFirstLineOfTheResult(int linesRead, int exitCode, long received) {
-    int actual =
-        node.user()
-            .root(new Pipe(linesRead), new PrintWriter(Writer.nullWriter()))
-            .execute(
-                Typed.words(
-                    "tx transfer --chain alpha --to %s --key %s --node %s " + PAY,
-                    ScriptedNode.TO,
-                    node.key,
-                    node.url()));
+    int actual = payInto(new Pipe(linesRead), PAY);
 
     node.pay("key", PAY).exitsWith(0);
 
     assertThat(node.received()).isEqualTo(received);
     assertThat(actual).isEqualTo(exitCode);
+  }
+
+  @Test
+  void aProofThatNobodyHasReadLeavesTheAttemptOpen() {
+    SignedTransaction first = timeOut("key");
+    node.chains().alphaBlock(first);
+    typeInto(new Pipe(0), "tx show --wait " + first.id().hex());
+
+    node.pay("key", PAY).exitsWith(0);
+
+    assertThat(node.received()).isEqualTo(250);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAttemptAfterTheSplitIsResumedOnTheOldChain(boolean isIncluded) {
+    String options = "--amount 250 --after-split --timeout 1s";
+    node.split(true);
+    node.isLosing = true;
+    assertThat(payInto(new Pipe(0), options)).isEqualTo(4);
+    SignedTransaction first = node.offered.getLast();
+    if (isIncluded) {
+      node.chains().alphaBlock(first);
+    } else {
+      node.chains().alphaBlock();
+      node.available = Optional.of(new Account(640, 1));
+      node.held = Optional.of(first);
+    }
+
+    Cli.Outcome repeat = node.pay("key", options).exitsWith(isIncluded ? 3 : 0);
+
+    assertThat(repeat.out()).contains(first.id().hex(), isIncluded ? "after-split" : "pending");
+    assertThat(node.offered).containsOnly(first);
+  }
+
+  @Test
+  void aKeptOrderIsNotCalledUnpaidWhenItsNodeStopsAnswering() {
+    node.onOffer(
+        signed -> {
+          includeRival();
+          node.hasKeys = false;
+        });
+
+    Cli.Outcome failed = node.pay("home", PAY + " --idempotency-key rent --timeout 2s");
+
+    assertThat(failed.exitsWith(4).err()).doesNotContain(PaymentChecks.UNPAID);
   }
 
   /** A pipe whose reader leaves after some lines. */
@@ -152,6 +183,15 @@ class UnfinishedPaymentTest extends WalletFixture {
     assertThat(node.received()).isEqualTo(received);
   }
 
+  @Test
+  void aLookupByIdDoesNotNeedTheOtherChain() {
+    SignedTransaction first = timeOut("key");
+    node.chains().alphaBlock(first);
+    node.isDeltaOpen = false;
+
+    node.type("tx show --wait " + first.id().hex()).exitsWith(0);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"--amount 251 --wait", PAY + " --memo a", PAY + " --sequence 1"})
   void anotherPaymentLeavesTheAttemptOpen(String other) {
@@ -184,9 +224,7 @@ class UnfinishedPaymentTest extends WalletFixture {
   @Test
   void anAttemptThatARivalHasReplacedIsSignedAgain() {
     timeOut("key");
-    node.chains()
-        .alphaBlock(
-            TestChains.sign(node.chains().alpha, ScriptedNode.KEY, TestChains.pay(Actors.v(8), 1)));
+    includeRival();
 
     node.pay("key", PAY).exitsWith(0);
 
@@ -197,9 +235,7 @@ class UnfinishedPaymentTest extends WalletFixture {
   @Test
   void aNewSignatureObeysTheFeeLimitOfTheRepeat() {
     timeOut("key");
-    node.chains()
-        .alphaBlock(
-            TestChains.sign(node.chains().alpha, ScriptedNode.KEY, TestChains.pay(Actors.v(8), 1)));
+    includeRival();
 
     node.pay("key", PAY + " --max-fee 10").exitsWith(3);
 
@@ -291,6 +327,23 @@ class UnfinishedPaymentTest extends WalletFixture {
     Files.setPosixFilePermissions(spare, PosixFilePermissions.fromString("rwxrwxrwx"));
     assertThat(folders.listNotes("*")).isEmpty();
     assertThatThrownBy(folders::createFolder).hasMessageContaining("XDG_STATE_HOME");
+  }
+
+  private int payInto(PrintWriter out, String options) {
+    return typeInto(
+        out, "tx transfer --chain alpha --to %s --key %s " + options, ScriptedNode.TO, node.key);
+  }
+
+  private int typeInto(PrintWriter out, String line, Object... values) {
+    return node.user()
+        .root(out, new PrintWriter(Writer.nullWriter()))
+        .execute(Typed.words(line + " --node " + node.url(), values));
+  }
+
+  private void includeRival() {
+    node.chains()
+        .alphaBlock(
+            TestChains.sign(node.chains().alpha, ScriptedNode.KEY, TestChains.pay(Actors.v(8), 1)));
   }
 
   /** Returns the attempt of a command that has given up. No block holds it. */
