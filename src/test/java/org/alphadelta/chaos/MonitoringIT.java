@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.SystemCommand;
@@ -159,7 +160,7 @@ class MonitoringIT {
 
   private void lint(Scrape scrape) throws IOException {
     Path file = Files.writeString(directory.resolve("metrics"), scrape.text());
-    String command = Prometheus.TOOL + " check metrics < " + SystemCommand.quoted(file.toString());
+    String command = Prometheus.TOOL + " check metrics < " + ShellWord.quote(file.toString());
     assertThat(SystemCommand.run(List.of("sh", "-c", command))).isEmpty();
   }
 

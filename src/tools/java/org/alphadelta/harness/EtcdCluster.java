@@ -15,6 +15,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
 import org.alphadelta.signer.etcd.Register;
@@ -119,7 +120,7 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
     }
     String script =
         "cd "
-            + SystemCommand.quoted(List.of(folder.resolve(name).toString()))
+            + ShellWord.quote(List.of(folder.resolve(name).toString()))
             + " && exec etcd --config-file etcd.yml";
     terminal.logWithoutRunning("(" + script + ") &");
     processes.start(name, List.of("sh", "-c", script), logs.apply(name));

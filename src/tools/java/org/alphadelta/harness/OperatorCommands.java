@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.node.api.json.Json;
 
 /** Runs operator commands in this process, with the same environment as the nodes. */
@@ -76,7 +77,7 @@ public final class OperatorCommands {
             new SecureRandom());
     int exitCode = Main.run(shell, arguments.toArray(String[]::new));
     return new Terminal.Outcome(
-        "adn " + SystemCommand.quoted(arguments), exitCode, out.toString(), err.toString());
+        "adn " + ShellWord.quote(arguments), exitCode, out.toString(), err.toString());
   }
 
   /**

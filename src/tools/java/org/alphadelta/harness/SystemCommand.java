@@ -5,26 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Runs short operating system commands, which must succeed. */
 public final class SystemCommand {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:=@,+-]+");
-
   private SystemCommand() {}
 
   /** Returns the words as a line for a POSIX shell. */
-  public static String quoted(List<String> words) {
-    return words.stream().map(SystemCommand::quoted).collect(Collectors.joining(" "));
-  }
-
-  public static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
-
   public static boolean isRoot() {
     return "root".equals(System.getProperty("user.name"));
   }

@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -132,9 +133,9 @@ public final class Terminal {
       terminal.appendToScript(
           "#!/bin/sh",
           "# The commands of this run, in order. Ids and addresses are specific to it.",
-          "cd " + SystemCommand.quoted(Path.of("").toAbsolutePath().toString()) + " || exit 1",
+          "cd " + ShellWord.quote(Path.of("").toAbsolutePath().toString()) + " || exit 1",
           "export " + terminal.stateAssignment(),
-          "adn() { command " + SystemCommand.quoted(terminal.launch.launcher()) + " \"$@\"; }",
+          "adn() { command " + ShellWord.quote(terminal.launch.launcher()) + " \"$@\"; }",
           "");
     }
     return terminal;
@@ -145,7 +146,7 @@ public final class Terminal {
   }
 
   private String stateAssignment() {
-    return OperatorCommands.STATE_VARIABLE + "=" + SystemCommand.quoted(route.state.toString());
+    return OperatorCommands.STATE_VARIABLE + "=" + ShellWord.quote(route.state.toString());
   }
 
   /** Returns the terminal of another user, whose commands do not see this one's payments. */
@@ -245,7 +246,7 @@ public final class Terminal {
 
   /** Notes an adn command that the caller starts in the background itself. */
   public void logBackgroundStart(List<String> words, Path log) {
-    String output = SystemCommand.quoted(log.toString());
+    String output = ShellWord.quote(log.toString());
     logWithoutRunning(prefixVariables(formatCommand(words) + " >>" + output + " 2>&1 &"));
   }
 
@@ -257,9 +258,7 @@ public final class Terminal {
     String typed =
         prefixVariables(
             line.formatted(
-                Stream.of(values)
-                    .map(value -> SystemCommand.quoted(words("%s", value)))
-                    .toArray()));
+                Stream.of(values).map(value -> ShellWord.quote(words("%s", value))).toArray()));
     echo.typed(typed);
     appendToScript(typed);
     Outcome outcome = execute(typed, List.of("sh", "-ec", typed), Optional.empty());
@@ -289,13 +288,13 @@ public final class Terminal {
     return (route.state.equals(stateBeside(script)) ? "" : stateAssignment() + " ")
         + variables.stream()
             .map(one -> one.split("=", 2))
-            .map(one -> one[0] + "=" + SystemCommand.quoted(one[1]) + " ")
+            .map(one -> one[0] + "=" + ShellWord.quote(one[1]) + " ")
             .collect(Collectors.joining())
         + command;
   }
 
   private String formatCommand(List<String> words) {
-    return SystemCommand.quoted(
+    return ShellWord.quote(
         route
             .launchers
             .apply(words)

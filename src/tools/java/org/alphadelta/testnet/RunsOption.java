@@ -12,9 +12,9 @@ import org.alphadelta.chaos.supervisor.NetworkRun;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.StartedProcess;
-import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.node.api.json.Json;
 import picocli.CommandLine.Option;
 
@@ -93,7 +93,7 @@ final class RunsOption {
   String formatOption() {
     return base.equals(Path.of(TestnetCommand.DIRECTORY))
         ? ""
-        : " --dir " + SystemCommand.quoted(base.toString());
+        : " --dir " + ShellWord.quote(base.toString());
   }
 
   private static void requireNoErrors(List<String> lines) {

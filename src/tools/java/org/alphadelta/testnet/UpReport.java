@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.crypto.RecoveryPhrase;
 import org.alphadelta.harness.LiveMember;
-import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json;
 
@@ -97,17 +97,17 @@ record UpReport(
             "pay      adn tx transfer --node %s --key %s --chain alpha --amount 100 --wait --to %s"
                 .formatted(
                     nodes.getFirst().url(),
-                    SystemCommand.quoted(accounts.getFirst().keyFile()),
+                    ShellWord.quote(accounts.getFirst().keyFile()),
                     accounts.get(1).address()),
             "observe  adn init --network %s --observer --pins %s --peer %s"
-                .formatted(genesis.network(), SystemCommand.quoted(pins), nodes.getFirst().peer()),
+                .formatted(genesis.network(), ShellWord.quote(pins), nodes.getFirst().peer()),
             "stop     adn testnet stop" + directoryOption));
     cluster.ifPresent(one -> lines.addAll(describeCluster(one, directoryOption)));
     return lines;
   }
 
   private List<String> describeCluster(LocalCluster one, String directoryOption) {
-    String home = SystemCommand.quoted(nodes.getLast().home());
+    String home = ShellWord.quote(nodes.getLast().home());
     return List.of(
         "",
         "The validator %s is a cluster of m1, m2 and m3. Each of these hosts also has an etcd member."

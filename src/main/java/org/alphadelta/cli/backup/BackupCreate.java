@@ -17,6 +17,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
@@ -148,7 +149,7 @@ final class BackupCreate extends AdnCommand {
                   printNote(
                       lenientFormat(
                           "note: %s differs from the home's file, and was not reused. Run 'adn backup verify %s'.",
-                          suspect, made.earlier().orElseThrow())));
+                          suspect, ShellWord.quote(made.earlier().orElseThrow()))));
       BackupReport report = BackupReport.of(directory, made, next);
       print(report.toTable("created " + directory), report);
     }

@@ -12,6 +12,7 @@ import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigLoader;
@@ -144,7 +145,7 @@ final class BackupRestore extends AdnCommand {
           lenientFormat(
               "The validator signs nothing yet. %srun 'adn signer recover --home %s --node"
                   + " URL'.",
-              first, layout.root());
+              first, ShellWord.quote(layout.root()));
     };
   }
 }

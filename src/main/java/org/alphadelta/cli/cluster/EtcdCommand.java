@@ -8,6 +8,7 @@ import java.util.List;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.operator.cluster.EtcdSetup;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import picocli.CommandLine.Command;
@@ -80,7 +81,7 @@ final class EtcdCommand extends AdnCommand {
                     + out.resolve(EtcdAccess.ENDPOINTS)
                     + " into keys/etcd of each signer, and restart one at a time."
                 : "For a new cluster, then give '--etcd "
-                    + out
+                    + ShellWord.quote(out)
                     + "' to 'adn cluster init' or 'adn signer add'.",
             "Keep " + out + " in a safe place. You need it to replace a member."),
         new Report(out.toString(), folders));

@@ -16,6 +16,7 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Member;
@@ -176,9 +177,13 @@ final class GenesisFound extends AdnCommand {
     Path written = out.resolve(GenesisFolder.PAIR);
     printNote(
         SignerHome.of(home).exists()
-            ? lenientFormat("  adn signer approve --genesis %s --home %s", written, home)
+            ? lenientFormat(
+                "  adn signer approve --genesis %s --home %s",
+                ShellWord.quote(written), ShellWord.quote(home))
             : lenientFormat(
                 "  adn genesis import %s --pins %s --home %s",
-                written, out.resolve(GenesisFolder.PINS), home));
+                ShellWord.quote(written),
+                ShellWord.quote(out.resolve(GenesisFolder.PINS)),
+                ShellWord.quote(home)));
   }
 }

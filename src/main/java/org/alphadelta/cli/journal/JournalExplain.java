@@ -14,6 +14,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.EventCodecs;
@@ -200,8 +201,7 @@ final class JournalExplain extends AdnCommand {
         home.map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
     if (archive.isPresent()) {
       return "This journal began with the handover to mainnet. For earlier events, use --home "
-          + archive.get().root()
-          + "/";
+          + ShellWord.quote(archive.get().root() + "/");
     }
     return "'adn journal explain join' shows where the journal begins."
         + (home.isEmpty() && topic == Topic.UPGRADE

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.cli.CliContext;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.forensics.HomeJournal;
 import org.alphadelta.operator.forensics.Journal;
@@ -51,9 +52,11 @@ final class JournalSources {
   /** Returns the option that selects only the first journal, as it is typed. */
   String firstOption() {
     if (!homes.isEmpty()) {
-      return "--home " + homes.getFirst();
+      return "--home " + ShellWord.quote(homes.getFirst());
     }
-    return files.isEmpty() ? "--node " + nodes.getFirst() : "--file " + files.getFirst();
+    return files.isEmpty()
+        ? "--node " + nodes.getFirst()
+        : "--file " + ShellWord.quote(files.getFirst());
   }
 
   /** Returns the sources, with short names where those are distinct. Fails if there is none. */

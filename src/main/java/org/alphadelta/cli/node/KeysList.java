@@ -14,6 +14,7 @@ import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.KeyFile;
@@ -169,7 +170,7 @@ final class KeysList extends AdnCommand {
 
   private static KeyNeedJson fillInHomePlaceholder(KeyNeedJson need, NodeConfig config) {
     return new KeyNeedJson(
-        need.code(), need.sentence().replace(KeyNeedJson.HOME_DIR, config.home().toString()));
+        need.code(), need.sentence().replace(KeyNeedJson.HOME_DIR, ShellWord.quote(config.home())));
   }
 
   private static List<String> formatKey(Key key, NodeConfig config) {

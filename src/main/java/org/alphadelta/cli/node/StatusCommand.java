@@ -16,6 +16,7 @@ import org.alphadelta.cli.NodeOption;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.condition.Severity;
@@ -139,7 +140,7 @@ public final class StatusCommand extends AdnCommand {
                   .filter(kind -> kind.canRun(network))
                   .findFirst()
                   .orElseThrow(),
-              home));
+              ShellWord.quote(home)));
     }
     print(
         table,

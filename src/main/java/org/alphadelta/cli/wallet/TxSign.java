@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.operator.access.InputFile;
 import org.alphadelta.operator.wallet.PaymentOrder;
@@ -68,7 +69,10 @@ final class TxSign extends AdnCommand {
       printNote(
           "note: the highest fee follows from the genesis. If a vote has changed the fees since, give --max-fee.");
     }
-    printNote("signed, but not sent. Send it with 'adn tx send " + file + " --node URL'.");
+    printNote(
+        "signed, but not sent. Send it with 'adn tx send "
+            + ShellWord.quote(file)
+            + " --node URL'.");
     return ExitCode.DONE;
   }
 }

@@ -14,6 +14,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -142,7 +143,7 @@ public record AdminFile(
             HomeLock.findHolder(home).isPresent()
                 ? "It is still starting, or a command works in its home. Wait, and if need be start"
                 : "Start",
-            home));
+            ShellWord.quote(home)));
   }
 
   private static FolderId homeOf(Path file) throws IOException {

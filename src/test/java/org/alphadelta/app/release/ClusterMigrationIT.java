@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.Ports;
@@ -173,7 +174,7 @@ class ClusterMigrationIT {
   private int shell(String script) throws IOException, InterruptedException {
     String prelude =
         "PATH=$PATH:$(ls -d /usr/lib/postgresql/*/bin | tail -n 1); adn() { %s \"$@\"; }\n"
-            .formatted(SystemCommand.quoted(oldCommand("%s", List.of())));
+            .formatted(ShellWord.quote(oldCommand("%s", List.of())));
     return new ProcessBuilder("bash", "-c", prelude + script)
         .directory(directory.toFile())
         .redirectInput(new File("/dev/null"))

@@ -24,7 +24,7 @@ import org.alphadelta.chaos.scenario.Release;
 import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Computer;
 
@@ -195,7 +195,7 @@ public final class Computers implements Terminal.Host {
       return outcome.get();
     }
     // From here on, the operator follows "After a power cut" in docs/runbooks/README.md.
-    terminal.comment("The power fails during: adn " + SystemCommand.quoted(words));
+    terminal.comment("The power fails during: adn " + ShellWord.quote(words));
     Uninterruptibles.sleepUninterruptibly(BOOT);
     if (words.subList(0, 2).equals(List.of("backup", "restore"))) {
       restoredTwice.add(Path.of(words.get(home)));

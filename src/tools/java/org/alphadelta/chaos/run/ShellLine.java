@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.alphadelta.harness.SystemCommand;
+import org.alphadelta.core.ShellWord;
 
 /** Builds command lines that work when they are pasted into a shell. */
 public final class ShellLine {
@@ -25,7 +25,7 @@ public final class ShellLine {
 
   /** Returns {@code adn} with these arguments. */
   static String adn(List<String> arguments) {
-    return SystemCommand.quoted(Stream.concat(Stream.of(launcher()), arguments.stream()).toList());
+    return ShellWord.quote(Stream.concat(Stream.of(launcher()), arguments.stream()).toList());
   }
 
   /** Returns "adn" if that name starts this launcher, and otherwise the launcher's path. */
