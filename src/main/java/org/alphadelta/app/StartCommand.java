@@ -16,6 +16,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.Quantities;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
@@ -303,7 +304,7 @@ final class StartCommand extends AdnCommand {
           ExitCode.OTHER_BUILD,
           lenientFormat(
               "this home runs %s. Start the mainnet build: ADN_BUILD=mainnet adn start --home %s",
-              mainnet.get(), config.home().root()));
+              mainnet.get(), ShellWord.quote(config.home().root())));
     }
     context().requireBuildSupports(HomeFiles.readCurrentNetwork(config));
   }

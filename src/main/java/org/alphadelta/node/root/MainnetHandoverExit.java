@@ -7,6 +7,7 @@ import java.time.Duration;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicText;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.Stop;
@@ -40,7 +41,7 @@ final class MainnetHandoverExit {
                     "handed over by proposal "
                         + proposal
                         + ". Unless a service does so, run: ADN_BUILD=mainnet adn start --home "
-                        + setup.environment().home().root()));
+                        + ShellWord.quote(setup.environment().home().root())));
     boolean dials = !setup.peers().peers().isEmpty();
     Scheduler scheduler = node.getSystem().scheduler();
     ExecutionContextExecutor executor = node.getExecutionContext();

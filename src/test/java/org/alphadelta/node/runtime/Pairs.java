@@ -29,6 +29,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.chain.monitor.MemberHeights;
@@ -59,7 +60,11 @@ import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.GenesisMessage;
+import org.alphadelta.signer.SignerChannels;
+import org.alphadelta.signer.serve.HomeSigner;
+import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.storage.chain.records.Retention;
+import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileSignState;
@@ -147,11 +152,30 @@ public final class Pairs {
 
   /** Records that the node's key is new, as {@code adn init} would, unless its home has a past. */
   public static NodeEnvironment ofNewKey(NodeEnvironment node) {
-    node.keys()
-        .map(keys -> new SigningOrigin(node.disk(), node.home(), keys.identity()))
-        .filter(origin -> !origin.knowsAllSignatures())
-        .ifPresent(SigningOrigin::declareNeverSigned);
-    return node;
+    if (node.keys().isEmpty()) {
+      return node;
+    }
+    ValidatorKeys keys = node.keys().get();
+    if (!signing(node.disk(), node.home(), keys.all()).readHistory().knowsAllSignatures()) {
+      new SigningOrigin(node.disk(), node.home(), keys.identity()).declareNeverSigned();
+    }
+    return withSigner(node);
+  }
+
+  private static HomeSigning signing(Disk disk, HomeLayout home, List<Signer> keys) {
+    return new HomeSigning(disk, home, keys.stream().map(Signer::publicKey).toList());
+  }
+
+  /** Puts plain keys behind the signer of their home, as a start does. */
+  public static NodeEnvironment withSigner(NodeEnvironment node) {
+    if (node.keys().isEmpty() || SignerChannels.of(node.keys()).isPresent()) {
+      return node;
+    }
+    List<Signer> plain = node.keys().get().all();
+    HomeSigner signer = new HomeSigner(signing(node.disk(), node.home(), plain));
+    ValidatorKeys keys = new ValidatorKeys(plain.stream().map(signer::guard).toList());
+    keys.markAllRemoteKeysKnown();
+    return Records.with(node, "keys", Optional.of(keys));
   }
 
   /** Returns chain settings that use the system clocks. */

@@ -17,6 +17,7 @@ import org.alphadelta.cli.genesis.CertificateCommand;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
@@ -187,7 +188,7 @@ final class FollowCommand extends AdnCommand {
 
   private String describeMainnetStart() {
     return "Unless a service does so, start it with 'ADN_BUILD=mainnet adn start --home "
-        + home.path()
+        + ShellWord.quote(home.path())
         + "'.";
   }
 

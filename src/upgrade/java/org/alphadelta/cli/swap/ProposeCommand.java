@@ -20,6 +20,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
@@ -207,7 +208,7 @@ final class ProposeCommand extends SubmittingCommand {
         List.of(
             lenientFormat(
                 "wrote %s. To submit it, run: adn proposal submit %s --home %s",
-                out.get(), out.get(), home())),
+                out.get(), ShellWord.quote(out.get()), ShellWord.quote(home()))),
         review.mergeIntoJson(ProposalText.toJson(TermsJson.of(terms)), validatorNames()::isOwn));
     return ExitCode.DONE;
   }
