@@ -58,7 +58,7 @@ class SupervisorIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 2, 10, 11})
+  @ValueSource(ints = {0, 2, 10, 11, 143})
   void whatMustNotBeStartedAgainIsNot(int code) throws Exception {
     assertThat(run(code, 0)).isEqualTo(code);
     assertThat(starts()).hasSize(1);
