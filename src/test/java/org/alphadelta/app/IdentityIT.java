@@ -8,6 +8,7 @@ import java.util.List;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Rotations;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +26,7 @@ class IdentityIT {
 
       sole.start();
       sole.startDelta();
-      type(sole, "validator rotate-key --yes");
+      type(sole, "validator rotate-key --yes --saved " + Rotations.writeNextKey(sole.home()));
       sole.runTo(sole.get("/network/alpha/height/latest").body().path("height").asLong() + 15);
       sole.until("/v1/validators", all -> !all.body().findValuesAsText("address").contains(first));
       assertThat(type(sole, "proposal list")).contains(", earlier key) to v1 (");

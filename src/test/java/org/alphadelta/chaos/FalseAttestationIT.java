@@ -25,6 +25,7 @@ import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Rotations;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.WireClient;
 import org.alphadelta.node.runtime.Pairs;
@@ -90,7 +91,9 @@ class FalseAttestationIT {
       KeyPair old = founder.validatorKeys();
       network.start(founder);
       ProposedUpgrade.await("blocks", () -> founder.height(ChainKind.DELTA) > 0);
-      ProposedUpgrade.adn("validator", "rotate-key", "--home", founder.home(), "--yes");
+      String next = Rotations.writeNextKey(founder.home());
+      ProposedUpgrade.adn(
+          "validator", "rotate-key", "--home", founder.home(), "--yes", "--saved", next);
       ProposedUpgrade.await("the rotation", () -> founder.has("validators", "delta-followed"));
       GenesisPairId other =
           Records.with(network.pair(), "alpha", Sha256.plain(Bytes.utf8("false")));

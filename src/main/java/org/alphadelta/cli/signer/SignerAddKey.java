@@ -52,10 +52,15 @@ public final class SignerAddKey extends AdnCommand {
     home.write(settings.withKey(key));
     record Report(PublicKey key) {}
     List<String> lines = new ArrayList<>(List.of("added the key " + key.publicKey().hex()));
+    String place =
+        key.source() instanceof HeldKey.InFile held
+            ? home.root().resolve(held.file()).toString()
+            : "the token's key";
+    lines.add("Save " + place + " and " + home.layout().signerSettings() + " on another machine.");
     if (settings.sharedAs().isPresent() && given.isEmpty()) {
       lines.add(
           "Copy "
-              + home.root().resolve(KeyLoader.describe(key.source()))
+              + place
               + " into the same folder of each other signer, and run 'adn signer add-key --home DIR --key FILE' there.");
     }
     lines.add(

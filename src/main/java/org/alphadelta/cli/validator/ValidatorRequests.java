@@ -1,5 +1,6 @@
 package org.alphadelta.cli.validator;
 
+
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;
@@ -12,9 +13,13 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.ValidatorApi.DepartureRequestJson;
+import org.alphadelta.node.api.json.ValidatorApi.NextKeyJson;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.client.Deadline;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +34,7 @@ final class ValidatorRequests {
   @Command(
       name = "rotate-key",
       description = {
-        "Give this validator a new key, while it keeps signing. The node stores the new key and switches to it at the effective height.",
+        "Give this validator a new key, while it keeps signing. The command names the key's files, and switches to it once you confirm that you have saved them.",
         "If the old key may be stolen, ask the governors to replace it instead, because the thief can rotate too."
       },
       footer = "  adn validator rotate-key --home node1 --wait")
@@ -39,25 +44,58 @@ final class ValidatorRequests {
     /** Each attempt is journaled, so attempts are rarer than the polls of other waits. */
     private static final int POLLS_PER_ATTEMPT = 4;
 
+    @Option(
+        names = "--saved",
+        paramLabel = "KEY",
+        description = "The new key that an earlier run has written, once you have saved its files.")
+    private Optional<String> saved = Optional.empty();
+
     @Mixin private final ConfirmOption confirmation = new ConfirmOption();
 
     @Override
     protected int run() throws IOException, ConfigException, InterruptedException {
+      String key = saved.isPresent() ? saved.get() : prepareNextKey();
+      if (!key.matches("\\p{XDigit}{64}")) {
+        throw OperatorError.usage(
+            "--saved needs the new key's 64 hex digits. See 'adn keys list'.");
+      }
       confirmation.warnAndConfirm(
           shell(),
-          "The current key can never be a validator of this chain again. Its credits stay in its account.");
-      awaitAndPrintChange(retryUntilSignerApproves());
-      printNote(
-          "Back up the new key now, with validator.pub or a remote signer's signer.conf. The old key alone can no longer run this validator.");
+          "Continue only if the new key is saved on another machine. The current key can never be a validator of this chain again. Its credits stay in its account.");
+      awaitAndPrintChange(retryUntilSignerApproves("/rotation?saved=" + key));
       printNote("Keep the old key until 'adn keys list' says that it is safe to destroy.");
       return ExitCode.DONE;
+    }
+
+    /** Says what to save. {@code --yes} cannot vouch for a file that this very run may write. */
+    private String prepareNextKey() throws IOException, ConfigException {
+      String key =
+          adminClient()
+              .post(ADMIN + "/next-key", "application/json", Bytes.EMPTY, NextKeyJson.class)
+              .key()
+              .hex();
+      NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home()), context());
+      printNote("The new key is " + key + ". Save these on another machine:");
+      if (config.hasSigner()) {
+        printNote("  its file and signer.conf, which 'adn signer add-key' has named");
+        return key;
+      }
+      ValidatorKeyFiles files = config.home().validatorKeyFiles();
+      files.listRotatedFiles().reversed().stream().limit(1).forEach(file -> printNote("  " + file));
+      printNote("  " + files.keyListFile());
+      if (confirmation.isGiven() || shell().terminal().isEmpty()) {
+        throw new OperatorError(
+            ExitCode.NOT_CONFIRMED,
+            "The new key is not in use yet. Save its files, and repeat with --yes --saved " + key);
+      }
+      return key;
     }
 
     /**
      * Waits for a remote signer's operator. The node learns of the approval only by asking for the
      * signature again, so each attempt is a request of its own.
      */
-    private Hash retryUntilSignerApproves()
+    private Hash retryUntilSignerApproves(String path)
         throws IOException, ConfigException, InterruptedException {
       Set<String> shown = new HashSet<>();
       Deadline deadline = startDeadline();
@@ -67,7 +105,7 @@ final class ValidatorRequests {
           continue;
         }
         try {
-          return sendChangeRequest("/rotation", Bytes.EMPTY).changeId();
+          return sendChangeRequest(path, Bytes.EMPTY).changeId();
         } catch (OperatorError refused) {
           boolean isPatient = shouldWait() || shell().terminal().isPresent();
           if (!isPatient || !refused.hasCode(SignerRefused.NEEDS_APPROVAL)) {

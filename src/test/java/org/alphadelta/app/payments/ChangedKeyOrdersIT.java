@@ -19,6 +19,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.Rotations;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
@@ -70,7 +71,7 @@ class ChangedKeyOrdersIT {
     start(2);
     LiveMember node = network.members().getLast();
     pay(node, "--idempotency-key rent").orThrow();
-    cli.adn("validator rotate-key --yes --wait --home %s", node.home());
+    Rotations.rotate(node.home());
     String key = node.adminClient().get("/v1/admin/status").at("/validator/key").asText();
     Map<String, Object> funds = AdminOrders.next("alpha", key, 9_000);
     funds.put("from", node.address());
@@ -95,7 +96,7 @@ class ChangedKeyOrdersIT {
     assertThat(pay(node, "--timeout 2s").exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
     network.start(other);
     awaitReceived(node, "alpha", 1);
-    cli.adn("validator rotate-key --yes --wait --home %s", node.home());
+    Rotations.rotate(node.home());
 
     assertThat(pay(node, "--timeout 2s").orThrow().out()).contains(node.address());
     awaitReceived(node, "alpha", 1);

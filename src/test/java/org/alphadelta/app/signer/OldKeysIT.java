@@ -31,6 +31,7 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.JoinerProcess;
+import org.alphadelta.harness.Rotations;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.PinFile;
@@ -77,8 +78,7 @@ class OldKeysIT {
       PairSnapshot early = stopAtSnapshot(sole, genesis, 0);
       Directories.copy(home.state(), directory.resolve("early"));
       sole.start();
-      SoleValidator.command(
-          Typed.words("validator rotate-key --yes --wait --home %s", sole.home()));
+      Rotations.rotate(sole.home());
       StateSnapshot alpha = stopAtSnapshot(sole, genesis, 1).alpha();
       new FileTree(new FileDisk(), home.state()).delete();
       Directories.copy(directory.resolve("early"), home.state());
@@ -132,8 +132,7 @@ class OldKeysIT {
       sole.stop();
       copyWithAnotherNodeKey(sole.home(), directory.resolve("twin"));
       sole.start();
-      SoleValidator.command(
-          Typed.words("validator rotate-key --yes --wait --home %s", sole.home()));
+      Rotations.rotate(sole.home());
       try (SoleValidator twin = SoleValidator.of(directory.resolve("twin"))) {
         twin.start();
         String block =

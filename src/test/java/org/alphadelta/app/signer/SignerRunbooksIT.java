@@ -23,6 +23,7 @@ import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.ProposedUpgrade;
+import org.alphadelta.harness.Rotations;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
@@ -61,7 +62,7 @@ class SignerRunbooksIT {
     other = network.members().getLast();
     network.members().forEach(network::start);
     bothChainsGoOn();
-    cli.type("validator rotate-key --yes --wait --home %s", own.home()).exitsWith(0);
+    Rotations.rotate(own.home());
     bothChainsGoOn();
     moveToSigner();
     restoreNode();

@@ -14,6 +14,7 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.harness.ChainTiming;
+import org.alphadelta.harness.Rotations;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.ValidatorApi.ApplicationJson;
@@ -63,6 +64,35 @@ class ValidatorCommandsIT {
       new Cli().answering("").type(add, sole.pair(), sole.home()).exitsWith(2);
       new Cli().answering("governor").type(add, sole.pair(), sole.home()).exitsWith(3);
       votesOnANewcomer(sole);
+    }
+  }
+
+  @Test
+  void activatesANewKeyOnlyOnceItIsConfirmedAsSaved() throws IOException {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      sole.start();
+      sole.awaitBlocks(2);
+      String rotate = "validator rotate-key --wait --home %s";
+      Cli.Outcome declined = new Cli().answering("n").type(rotate, sole.home());
+      String next = key(sole, 2).path("key").asText();
+      assertThat(declined.exitsWith(ExitCode.NOT_CONFIRMED).err())
+          .containsSubsequence(next, key(sole, 2).path("file").asText(), "validator.pub", "[y/N]");
+
+      sole.stop();
+      sole.start();
+      sole.awaitBlocks(2);
+      assertThat(Rotations.writeNextKey(sole.home())).isEqualTo(next);
+      assertThat(type(sole, "rotate-key", "--yes", "--saved", Actors.v(9).hex()).exitsWith(3).err())
+          .contains("key-not-saved");
+      type(sole, "rotate-key", "--yes", "--saved", "my key").exitsWith(ExitCode.USAGE);
+      assertThat(key(sole, 2).findValuesAsText("code")).containsExactly("unused");
+      assertThat(adn(sole, "proposal list").out()).doesNotContain("rotat");
+
+      new Cli().answering("y").type(rotate, sole.home()).exitsWith(0);
+      assertThat(key(sole, 2).findValuesAsText("code")).containsExactly("committee");
+      assertThat(type(sole, "rotate-key", "--yes", "--saved", next).exitsWith(3).err())
+          .contains("no-next-key");
+      assertThat(key(sole, 3).isMissingNode()).as("a repeat writes no further key").isTrue();
     }
   }
 
@@ -146,7 +176,7 @@ class ValidatorCommandsIT {
    * Rotates, types the commands that {@code keys list} suggests, and restarts without the old key.
    */
   private static void rotateAndDestroy(SoleValidator sole, int number) throws IOException {
-    type(sole, "rotate-key", "--yes", "--wait").exitsWith(0);
+    Rotations.rotate(sole.home());
     JsonNode old = key(sole, number);
     assertThat(old.path("safe_to_destroy").asBoolean()).isFalse();
     assertThat(old.findValuesAsText("code")).containsExactly("credits", "credits");

@@ -171,7 +171,7 @@ public final class FakeNode implements NodePort {
   @Override
   public Optional<ValidatorKeys> keys() {
     // The key v6 is no member, so it can apply.
-    ValidatorKeys keys = new ValidatorKeys(List.of(world.key(6), world.key(1)));
+    ValidatorKeys keys = new ValidatorKeys(List.of(world.key(6), world.key(1), world.key(7)));
     keys.setRotation(() -> world.key(7));
     return Optional.of(keys);
   }

@@ -243,6 +243,7 @@ final class SmallWorld {
         "transaction", transfer.id().hex(),
         "address", new Address(NETWORK, Actors.v(2)).toString(),
         "voter", new Address(NETWORK, Actors.v(1)).toString(),
+        "next", Actors.v(7).hex(),
         "signed_transaction", transfer.canonical().hex(),
         "terms", proposal.terms().canonical().hex(),
         "parameters", successor.alpha().parameters().canonical().hex(),

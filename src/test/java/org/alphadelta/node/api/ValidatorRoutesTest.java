@@ -108,6 +108,22 @@ class ValidatorRoutesTest {
   }
 
   @Test
+  void rotatesOnlyToTheNextKeyThatTheCallerHasSaved() {
+    AdminServer fresh = new AdminServer(servers.node, FakeNode.access(LoopbackServers.TOKEN));
+    try (HttpServer admin = fresh.bind(HttpServer::listen, 0)) {
+      String rotation = "http://" + admin + "/v1/admin/validators/rotation";
+      String saved = rotation + "?saved=";
+      LoopbackServers.problem(servers.postAdmin(rotation, ""), 422, "key-not-saved");
+      LoopbackServers.problem(servers.postAdmin(saved + v(6).hex(), ""), 422, "key-not-saved");
+      LoopbackServers.problem(servers.postAdmin(saved + v(1).hex(), ""), 422, "no-next-key");
+      assertThat(servers.node.commands).isEmpty();
+
+      servers.postAdmin(saved + v(7).hex(), "");
+      assertThat(servers.node.commands).hasSize(1);
+    }
+  }
+
+  @Test
   void answersAProposalWithTheIdOfItsChange() {
     JsonNode answer =
         LoopbackServers.json(

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.attack;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -41,12 +42,19 @@ final class RotateAgain extends Attack {
       if (admin.isEmpty()) {
         admin = Optional.of(AdminFile.adminClient(new HomeLayout(host.home())));
       }
-      admin.orElseThrow().post("/v1/admin/validators/rotation", "application/json", Bytes.EMPTY);
+      String key = post("next-key").path("key").asText();
+      post("rotation?saved=" + key);
       host.execute(() -> context.fired("asks for a new key"));
     } catch (IOException | OperatorError refused) {
       // The node is starting, or its last request still waits.
     } finally {
       asking.set(false);
     }
+  }
+
+  private JsonNode post(String route) {
+    return admin
+        .orElseThrow()
+        .post("/v1/admin/validators/" + route, "application/json", Bytes.EMPTY);
   }
 }

@@ -137,7 +137,10 @@ sealed interface AdminCommand {
     }
   }
 
-  record RotateKey() implements AdminCommand {}
+  record PrepareNextKey() implements AdminCommand {}
+
+  /** {@code saved} names the key that the caller has saved. */
+  record RotateKey(Optional<String> saved) implements AdminCommand {}
 
   record LeaveCommittee(boolean isForced) implements AdminCommand {
     @Override

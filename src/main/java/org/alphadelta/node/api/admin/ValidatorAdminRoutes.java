@@ -38,6 +38,7 @@ import org.alphadelta.node.api.json.ValidatorApi.ApplicationJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeRequestJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeVoteRequestJson;
 import org.alphadelta.node.api.json.ValidatorApi.DepartureRequestJson;
+import org.alphadelta.node.api.json.ValidatorApi.NextKeyJson;
 import org.alphadelta.node.api.json.ValidatorApi.OutlookJson;
 import org.alphadelta.node.api.json.ValidatorApi.OwnKeysJson;
 import org.alphadelta.node.api.json.ValidatorApi.ParameterChangeJson;
@@ -94,10 +95,16 @@ record ValidatorAdminRoutes(NodeClient client) {
             ValidatorAdminRoutes::parseVote,
             this::submitVote),
         governanceRoute(
-            post("/rotation", "Give this validator a new key", HttpOperation.Body.NONE)
-                .withOperationId("rotateKey", SubmittedChangeJson.class),
-            call -> new AdminCommand.RotateKey(),
-            (rotation, deadline) -> submitKeyRotation(deadline)),
+            post("/next-key", "Store this validator's next key", HttpOperation.Body.NONE)
+                .withOperationId("prepareNextKey", NextKeyJson.class),
+            call -> new AdminCommand.PrepareNextKey(),
+            (command, deadline) -> prepareNextKey()),
+        governanceRoute(
+            post("/rotation", "Switch this validator to its next key", HttpOperation.Body.NONE)
+                .withOperationId("rotateKey", SubmittedChangeJson.class)
+                .withQuery("saved", "Required: the next key, to confirm that you have saved it."),
+            call -> new AdminCommand.RotateKey(call.queryParam("saved")),
+            this::submitKeyRotation),
         governanceRoute(
             post("/departure", "Take this validator out of the committee", SMALL)
                 .withOperationId("leaveCommittee", SubmittedChangeJson.class)
@@ -236,22 +243,43 @@ record ValidatorAdminRoutes(NodeClient client) {
         outlook);
   }
 
-  private SubmittedChangeJson submitKeyRotation(RequestDeadline deadline) {
+  private NextKeyJson prepareNextKey() {
+    requireMemberKey(CommitteeView.ofRunning(client));
+    return new NextKeyJson(requireKeys().rotation().prepareNextKey().publicKey());
+  }
+
+  /** Makes no key, so that a repeated request cannot activate one that nobody has saved. */
+  private SubmittedChangeJson submitKeyRotation(
+      AdminCommand.RotateKey command, RequestDeadline deadline) {
     CommitteeView view = CommitteeView.ofRunning(client);
-    PublicKey self = currentKey(view);
+    PublicKey self = requireMemberKey(view);
+    Signer newest = requireKeys().all().getLast();
+    Optional<PublicKey> saved =
+        command.saved().map(text -> Call.parseKey("saved", view.network(), text));
+    if (saved.equals(Optional.of(self))) {
+      throwRejection(Rejection.of("no-next-key", "The validator already signs with that key."));
+    }
+    if (!saved.equals(Optional.of(newest.publicKey()))) {
+      throwRejection(
+          Rejection.of(
+              "key-not-saved",
+              "Save the next key, and name it as 'saved'. `adn validator rotate-key` or POST /v1/admin/validators/next-key tells which it is."));
+    }
+    AdminDoor.requireTimeLeft(deadline);
+    Application next =
+        Application.sign(
+            view.alpha().chain(), newest.forCommand(deadline.remaining()), Optional.of(self));
+    return submitChange(view, new ValidatorChange.Rotate(self, next), Optional.empty(), deadline);
+  }
+
+  private PublicKey requireMemberKey(CommitteeView view) {
     if (requireKeys().findSignerIn(view.committee()).isEmpty()) {
       throwRejection(
           Rejection.of(
               "not-a-member",
               "This node holds no key of the committee, so it has none to rotate. Run `adn validator list`."));
     }
-    AdminDoor.requireTimeLeft(deadline);
-    Application next =
-        Application.sign(
-            view.alpha().chain(),
-            requireKeys().rotation().prepareNextKey().forCommand(deadline.remaining()),
-            Optional.of(self));
-    return submitChange(view, new ValidatorChange.Rotate(self, next), Optional.empty(), deadline);
+    return currentKey(view);
   }
 
   private SubmittedChangeJson submitLeaveRequest(

@@ -375,6 +375,9 @@ public interface ValidatorApi {
       String summary,
       Optional<OutlookJson> outlook) {}
 
+  /** The key to save before a rotation. It is the same until the chain has named it. */
+  record NextKeyJson(PublicKey key) {}
+
   /** The keys of this node's validator, oldest first. */
   record OwnKeysJson(List<OwnKeyJson> keys) {}
 
