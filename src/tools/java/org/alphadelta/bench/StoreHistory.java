@@ -9,6 +9,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.protocol.ledger.AlphaView;
@@ -77,6 +78,7 @@ record StoreHistory(int transfers, boolean beforeCollection) {
     if (copy.onExit().join().exitValue() != 0) {
       throw new IOException("cannot copy " + from + " to " + to);
     }
+    Directories.adoptHomesIn(to);
   }
 
   private void appendBlocks(LiveNetwork network, LevelBlockStore store, UnsignedBlocks blocks)

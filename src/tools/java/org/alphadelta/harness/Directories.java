@@ -7,10 +7,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
+import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.StateClaim;
 
 /** Copies and deletes directory trees, such as the home of a stopped node. */
 public final class Directories {
   private Directories() {}
+
+  /** Makes each copied home or signer's directory in a tree an original. */
+  public static void adoptHomesIn(Path tree) throws IOException {
+    try (Stream<Path> files = Files.walk(tree)) {
+      for (Path claim :
+          files.filter(file -> tree.relativize(file).endsWith("signing/claim")).toList()) {
+        new StateClaim(new FileDisk(), new HomeLayout(claim.resolve("../.."))).renew();
+      }
+    }
+  }
 
   public static void delete(Path directory) {
     if (!Files.exists(directory)) {
@@ -25,7 +38,10 @@ public final class Directories {
     }
   }
 
-  /** Copies a tree with its permissions, because a node rejects key files that others can read. */
+  /**
+   * Copies a tree with its permissions, because a node rejects key files that others can read. As
+   * with a snapshot of the disk, a home does not notice that it is a copy.
+   */
   public static void copy(Path from, Path to) {
     try (Stream<Path> files = Files.walk(from)) {
       Files.createDirectories(to.getParent());
@@ -35,6 +51,7 @@ public final class Directories {
           Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
         }
       }
+      adoptHomesIn(to);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -35,6 +35,7 @@ import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.StateMaintenance;
 import org.alphadelta.signer.serve.StateStore;
 import org.alphadelta.storage.disk.FileDisk;
+import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -215,7 +216,8 @@ public final class FinalStop {
     List<SignRecord> states = List.copyOf(SignStates.readAll(layout).values());
     confirmStop(layout);
     SigningHold.of(layout).stoppedMarker().set(List.of());
-    if (own.isPresent()) {
+    // A home that is not converted stays so, because a damaged store must not prevent the stop.
+    if (own.isPresent() && FileStatus.exists(layout.validatorState())) {
       try (StateStore store = own.get().open()) {
         return StateMaintenance.stopForGood(store).records();
       }

@@ -11,17 +11,16 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.JournalFiles;
-import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.governor.ChangeEvent;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
-import org.alphadelta.storage.signing.SigningFolder;
 
 /** Reads the Yes votes of a home from its journal, which no node may have open. */
 final class JournaledVotes {
@@ -30,19 +29,21 @@ final class JournaledVotes {
   private JournaledVotes() {}
 
   /**
-   * Adds them as signed. An event of 0.2.0 names no voter, and counts if the chain has no signing
-   * state of another validator.
+   * Adds them as signed. An event of 0.4.0 or earlier names no voter, and counts if the journal
+   * records no other validator's signing state on that chain.
    */
   static void addTo(ValidatorState.Draft state, HomeLayout home) {
-    List<SignRecord> records =
-        new SigningFolder(home).readStates().stream().map(SigningFolder.State::record).toList();
+    List<Canonical> events = readEvents(home);
     Predicate<Hash> isOnlyOwner =
         genesis ->
-            records.stream()
-                .filter(one -> one.chain().genesis().equals(genesis))
-                .allMatch(one -> state.keys.contains(one.validator().firstKey()));
+            events.stream()
+                .noneMatch(
+                    event ->
+                        event instanceof NodeEvent.SignStateCreated created
+                            && created.chain().genesis().equals(genesis)
+                            && !state.keys.contains(created.key().firstKey()));
     Map<Vote, Boolean> isYes = new LinkedHashMap<>();
-    for (Canonical event : readEvents(home)) {
+    for (Canonical event : events) {
       if (event instanceof GovernorEvent.VoteCast cast
           && cast.voter()
               .map(state.keys::contains)
@@ -76,7 +77,7 @@ final class JournaledVotes {
     if (!new ReadOnlyDisk().list(home.journal()).isEmpty()) {
       EventCodecs codecs = NodeEvents.codecs();
       JournalFiles journal = JournalFiles.open(home.journal());
-      for (String stream : List.of(Streams.GOVERNOR, Streams.VALIDATORS)) {
+      for (String stream : List.of(Streams.NODE, Streams.GOVERNOR, Streams.VALIDATORS)) {
         journal.read(
             stream,
             1,

@@ -22,10 +22,10 @@ import org.alphadelta.core.OperatorError;
  * it.
  */
 public record FormatFile(HomeLayout home) {
-  /** The format that this build writes in a node's home. */
-  public static final int CURRENT = 8;
+  /** The format that this build writes. */
+  public static final int CURRENT = 7;
 
-  /** The format that this build writes in a signer's directory. */
+  /** The first format in which a signing state has the file {@code signing/validator}. */
   public static final int SIGNER = 7;
 
   /** The package {@code conversion} has the steps from this format on. */
@@ -63,39 +63,31 @@ public record FormatFile(HomeLayout home) {
       if (!text.matches("[1-9][0-9]{0,8}")) {
         throw new StoreDamage(home.formatFile(), 0, "the file does not hold a format number");
       }
-      requireReadable(home.root(), Digits.toLong(text), newest());
+      requireReadable(home.root(), Digits.toLong(text));
       return Digits.toInt(text);
     }
-    return newest();
-  }
-
-  private int newest() {
-    return FileStatus.exists(home.signerSettings()) ? SIGNER : CURRENT;
+    return CURRENT;
   }
 
   /** Fails with exit code 11 unless this build reads the format of a directory or a backup. */
   public static void requireReadable(Path subject, long format) {
-    requireReadable(subject, format, CURRENT);
-  }
-
-  private static void requireReadable(Path subject, long format, int newest) {
-    if (format < OLDEST || format > newest) {
+    if (format < OLDEST || format > CURRENT) {
       throw otherVersionError(
           subject,
-          format < newest ? "an older" : "a newer",
+          format < CURRENT ? "an older" : "a newer",
           "it has format "
               + format
               + ", and this version reads formats "
               + OLDEST
               + " to "
-              + newest);
+              + CURRENT);
     }
   }
 
   /** Durably records this build's format, unless the directory already names one. */
   public void writeIfAbsent(Disk disk) {
     if (!disk.exists(home.formatFile())) {
-      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(newest() + "\n"));
+      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
     }
   }
 
@@ -104,8 +96,8 @@ public record FormatFile(HomeLayout home) {
    * only this format has.
    */
   public void raiseToCurrent(Disk disk) {
-    if (disk.exists(home.formatFile()) && requireReadable() < newest()) {
-      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(newest() + "\n"));
+    if (disk.exists(home.formatFile()) && requireReadable() < CURRENT) {
+      new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
     }
   }
 

@@ -18,6 +18,7 @@ import org.alphadelta.app.SoleValidator;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.InterceptedDisk;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.backup.Restore;
 import org.alphadelta.operator.backup.RestoreTarget;
 import org.alphadelta.operator.backup.SignStates;
@@ -28,7 +29,6 @@ import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileSignState;
 import org.alphadelta.storage.signing.SigningHold;
-import org.alphadelta.storage.signing.SigningOrigin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +76,9 @@ public abstract class BackupScene {
     HomeLayout layout = new HomeLayout(home);
     return SigningHold.of(layout).reason().isPresent()
         || SignStates.findValidator(layout)
-            .filter(own -> !new SigningOrigin(new FileDisk(), layout, own).knowsAllSignatures())
+            .filter(
+                own ->
+                    HomeFiles.homeSigning(new FileDisk(), layout, own).whyCannotSign().isPresent())
             .isPresent();
   }
 

@@ -16,7 +16,6 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.signing.SigningOrigin;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +52,8 @@ class KeysRecoverTest {
     assertThat(Files.readString(fresh).split(" ")).hasSize(24);
     assertThat(made + " " + recovered).doesNotContain(Files.readString(fresh).substring(0, 20));
     ValidatorId id = new ValidatorId(KeyFile.readPublicKey(home.validatorKey()).orElseThrow());
-    assertThat(new SigningOrigin(new FileDisk(), home, id).knowsAllSignatures()).isFalse();
+    assertThat(HomeFiles.homeSigning(new FileDisk(), home, id).readHistory().knowsAllSignatures())
+        .isFalse();
   }
 
   @Test

@@ -51,7 +51,8 @@ class SignerMoveTest {
             .load(
                 node.validatorKey().resolveSibling("passphrase"),
                 new SecureRandom(),
-                (file, list) -> AtomicFile.ownerOnly(file).replace(list))
+                (file, list) -> AtomicFile.ownerOnly(file).replace(list),
+                key -> key)
             .rotation()
             .prepareNextKey();
     List<PublicKey> keys = files.readPublicKeys();

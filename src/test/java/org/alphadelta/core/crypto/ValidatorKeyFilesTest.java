@@ -42,7 +42,8 @@ class ValidatorKeyFilesTest {
     return files.load(
         home.resolve("keys/passphrase"),
         new SecureRandom(),
-        (file, list) -> AtomicFile.ownerOnly(file).replace(list));
+        (file, list) -> AtomicFile.ownerOnly(file).replace(list),
+        key -> key);
   }
 
   @Test
@@ -88,7 +89,11 @@ class ValidatorKeyFilesTest {
 
     assertThatThrownBy(
             () ->
-                files.load(home.resolve("keys/passphrase"), new SecureRandom(), (file, list) -> {}))
+                files.load(
+                    home.resolve("keys/passphrase"),
+                    new SecureRandom(),
+                    (file, list) -> {},
+                    key -> key))
         .isInstanceOf(KeyFileException.class);
   }
 

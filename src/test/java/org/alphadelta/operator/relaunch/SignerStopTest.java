@@ -37,8 +37,11 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.serve.HomeSigner;
 import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.signer.serve.StateMaintenance;
+import org.alphadelta.signer.serve.StateStore;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.disk.Disk;
@@ -100,7 +103,7 @@ class SignerStopTest {
     }
     SigningOrigin origin = new SigningOrigin(disk, home, SELF);
     origin.declareNeverSigned();
-    assertThat(origin.tryInitializeState(PAIR.id())).isTrue();
+    createStates(home, PAIR.id());
     FileSignState.overwrite(disk, home, precommitted());
     new ChainDirectory(disk, home, PAIR.id()).createIfAbsent(PAIR);
     try (LevelBlockStore store = LevelBlockStore.open(home.blocks(PAIR.id(), ChainKind.ALPHA))) {
@@ -161,6 +164,12 @@ class SignerStopTest {
     assertThat(alphaIn("again.stop")).isEqualTo(end);
   }
 
+  private void createStates(HomeLayout home, GenesisPairId pair) {
+    try (HomeSigner signer = new HomeSigner(HomeFiles.homeSigning(disk, home, SELF))) {
+      assertThat(signer.tryCreate(pair, false)).isTrue();
+    }
+  }
+
   @Test
   void neitherARecoveryNorAnUpgradeLetsTheValidatorSignAgain() throws IOException {
     HomeLayout home = node();
@@ -168,10 +177,13 @@ class SignerStopTest {
     new Cli()
         .type("signer recover --home %s --accept-double-signing --yes", home.root())
         .isRefused(3, "lost-quorum.md");
-    SigningOrigin origin = new SigningOrigin(disk, home, SELF);
-    origin.applyRecovery(
-        Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(9, 0, SigningStep.NONE))));
-    assertThat(origin.tryInitializeState(LATER)).isTrue();
+    try (StateStore store = HomeFiles.homeSigning(disk, home, SELF).open()) {
+      StateMaintenance.recover(
+          store,
+          Recovery.beforeAnyUpgrade(Map.of(ALPHA, new Position(9, 0, SigningStep.NONE))),
+          List.of());
+    }
+    createStates(home, LATER);
     assertSignsNothing(home, 4);
 
     // The recovery has forgotten what was signed up to height 9.

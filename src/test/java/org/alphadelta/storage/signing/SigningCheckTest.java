@@ -35,7 +35,6 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
-import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.genesis.GenesisFiles;
@@ -115,14 +114,6 @@ class SigningCheckTest {
     }
     log.sync();
     log.close();
-  }
-
-  @Test
-  void chainsShowALostSigningState() throws IOException {
-    new FileTree(disk, home.signing()).delete();
-    SigningOrigin origin = new SigningOrigin(disk, home, new ValidatorId(KEY));
-    origin.declareNeverSigned();
-    assertThat(origin.tryInitializeNodeStates(PAIR.id(), false)).isFalse();
   }
 
   private List<String> damages() {

@@ -21,7 +21,7 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.SigningOrigin;
+import org.alphadelta.storage.signing.SigningHold;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,13 +38,10 @@ class RecordingSignerTest {
   private HomeLayout home;
   private Watermarks watermarks;
   private Forger forger;
-  private SigningOrigin origin;
 
   @BeforeEach
   void sign(@TempDir Path directory) {
     home = new HomeLayout(directory);
-    origin = new SigningOrigin(new FileDisk(), home, new ValidatorId(KEY.publicKey()));
-    origin.declareNeverSigned();
     SignedVote own = new Forger(CHAIN, KEY).vote(VoteType.PREVOTE, 10, 0, Optional.empty()).vote();
     SignRecord record =
         SignRecord.initial(CHAIN, new ValidatorId(KEY.publicKey()))
@@ -60,11 +57,11 @@ class RecordingSignerTest {
   @CsvSource({"PREVOTE, 10, 0", "PRECOMMIT, 10, 0", "PREVOTE, 10, 1000000", "PREVOTE, 12, 3"})
   void theHomeNeitherStopsAtAForgedVoteNorSignsItsStepAgain(VoteType type, long height, int round) {
     OwnMessage forged = new OwnMessage.OfVote(forger.vote(type, height, round, BLOCK).vote());
-    assertThat(origin.knowsAllSignatures()).as("if the command is killed now").isFalse();
+    assertThat(SigningHold.of(home).reason()).as("if the command is killed now").isPresent();
 
     SignRecord raised = watermarks.raiseAndUnblockStart().getFirst();
 
-    assertThat(origin.knowsAllSignatures()).isTrue();
+    assertThat(SigningHold.of(home).reason()).isEmpty();
     assertThat(raised.contradicts(forged)).isFalse();
     assertThat(raised.checkSigning(forged)).isInstanceOf(SigningVerdict.Refused.class);
     assertThat(raised.watermark().height()).isEqualTo(height);
@@ -77,7 +74,7 @@ class RecordingSignerTest {
   void leavesASigningStateThatIsPastTheForgedVotes() {
     forger.vote(VoteType.PRECOMMIT, 9, 4, BLOCK);
     assertThat(watermarks.raiseAndUnblockStart()).isEmpty();
-    assertThat(origin.knowsAllSignatures()).isTrue();
+    assertThat(SigningHold.of(home).reason()).isEmpty();
   }
 
   @Test
