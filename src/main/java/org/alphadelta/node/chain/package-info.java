@@ -35,9 +35,9 @@
  *       protocol/ledger/state/Receipt} in the accounts tree, which makes every repeat invalid.
  *   <li><b>Consensus.</b> {@code protocol/consensus/round/RoundState} is Algorithm 1 of the
  *       Tendermint paper (arXiv 1807.04938). {@code protocol/consensus/round/Driver} adds vote
- *       counting, and {@code protocol/consensus/engine/Engine} adds the write-ahead log. Only the
- *       {@code protocol/consensus/signing/SigningOwner} signs. It refuses any message that
- *       conflicts with an earlier signature.
+ *       counting, and {@code protocol/consensus/engine/Engine} adds the write-ahead log. The
+ *       signer's {@code signer/serve/ChainGuard} refuses any message that conflicts with an earlier
+ *       signature.
  *   <li><b>Commit.</b> {@code storage/chain/LevelBlockStore} appends the block to a segment file,
  *       and then commits it with the new state roots in one synced LevelDB batch.
  *   <li><b>Feed.</b> On an observer, {@code storage/chain/index/BlockIndexes} then adds it to the

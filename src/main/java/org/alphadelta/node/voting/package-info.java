@@ -1,10 +1,10 @@
 /**
- * The actors for on-chain governance. {@link org.alphadelta.node.voting.Governor} votes and attests
+ * The governance actors. {@link org.alphadelta.node.voting.Governor} votes and attests
  * readiness. {@link org.alphadelta.node.voting.Ratifier} journals the outcome of each proposal.
  * {@link org.alphadelta.node.voting.CertificateAssembler} builds the proof of an approval.
  *
- * <p>This package must not depend on the root actor, on block production or on the upgrade code.
- * Start reading at {@link org.alphadelta.node.voting.Governor}.
+ * <p>The signer decides each vote ({@code SignerVotes}). This package must not depend on the root
+ * actor, block production or the upgrade code.
  *
  * <h2>A validator change, from the vote to the new committee</h2>
  *

@@ -2,13 +2,11 @@
  * Backups of a home, and moves of a validator. Read {@link org.alphadelta.operator.backup.Backup}
  * and {@link org.alphadelta.operator.backup.Restore} first.
  *
- * <h2>Backups</h2>
- *
  * <p>{@code operator/backup/Backup} runs outside the node. It copies a home without its keys, and
  * checks the copy as a start would. Unchanged tables are hard links to the previous backup ({@code
- * operator/backup/FileReuse}). A backup cannot know what its key signed later, so a restored home
- * must be recovered. A move needs no recovery, because it retires the old home first. A node with a
- * remote signer needs neither.
+ * operator/backup/FileReuse}). A backup lacks {@code signing/validator}, so a restored home must be
+ * recovered. A move carries that file suspended, for the ticket to resume. A node with a remote
+ * signer needs neither.
  */
 @NullMarked
 package org.alphadelta.operator.backup;

@@ -1,6 +1,6 @@
 /**
- * The node's side of a remote signer: the port that the signer dials, and the validator keys whose
- * requests go through that connection.
+ * The node's side of a signer that dials it: the port, and the validator keys whose requests go
+ * through that connection.
  */
 @NullMarked
 package org.alphadelta.signer.client;

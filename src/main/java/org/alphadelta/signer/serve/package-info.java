@@ -1,12 +1,11 @@
 /**
- * The signer, which holds a validator's keys and signing state. A remote signer does not trust the
- * nodes that it serves (ADR 126). A built-in one runs in its node's process (ADR 188).
+ * The signer, which guards every validator's keys. {@code HomeSigner} is the default, and is called
+ * directly. A remote signer (ADR 126), or that of a cluster's machine (ADR 188), has a {@code
+ * NodeDialer} for each node.
  *
  * <p>Start with {@link org.alphadelta.signer.serve.SigningPolicy}, which says what is signed
- * unattended. {@link org.alphadelta.signer.serve.SigningService} applies that policy in a {@link
- * org.alphadelta.signer.serve.StateTransaction}, which reads, decides and commits to a {@link
- * org.alphadelta.signer.serve.StateStore}. A {@link org.alphadelta.signer.serve.NodeDialer}
- * connects it to one node.
+ * unattended. {@code SigningService} applies it in a {@code StateTransaction}, which reads, decides
+ * and commits to a {@code StateStore}.
  *
  * <p>A lone signer has a {@code FileStateStore}. Several have a {@code SharedStateStore} each, on
  * one etcd. {@code StateSharing} moves a state between the two, and {@code NewIncarnation} replaces

@@ -1,10 +1,10 @@
 /**
- * Brings the files of every earlier release to this build's format. No other package knows how they
- * were laid out.
+ * Brings the files of every earlier release to this build's format. {@code
+ * signer/serve/EarlierFiles} converts the signing state.
  *
  * <p>Read first: {@link org.alphadelta.storage.conversion.Conversion}, which has the row of steps.
- * Each {@code Step} looks at the disk to learn whether it is due, so the same row serves a home of
- * any release, and one whose conversion was interrupted.
+ * Each {@code Step} looks at the disk to learn whether it is due, so one row serves any release,
+ * and an interrupted conversion.
  *
  * <table>
  *   <caption>The steps, in their order</caption>

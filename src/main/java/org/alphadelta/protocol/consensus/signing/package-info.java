@@ -1,8 +1,6 @@
 /**
- * Double-signing protection: the durable signing state, and the only class that signs consensus
- * messages.
- *
- * <p>Read {@link org.alphadelta.protocol.consensus.signing.SignRecord} first.
+ * Double-signing protection. Read {@link org.alphadelta.protocol.consensus.signing.SignRecord}, the
+ * signer's rule, and then {@code ChainSigning}, the engine's side.
  */
 @NullMarked
 package org.alphadelta.protocol.consensus.signing;
