@@ -1,7 +1,7 @@
 /**
- * The governance actors. {@link org.alphadelta.node.voting.Governor} votes and attests
- * readiness. {@link org.alphadelta.node.voting.Ratifier} journals the outcome of each proposal.
- * {@link org.alphadelta.node.voting.CertificateAssembler} builds the proof of an approval.
+ * The governance actors. {@link org.alphadelta.node.voting.Governor} votes and attests readiness.
+ * {@link org.alphadelta.node.voting.Ratifier} journals the outcome of each proposal. {@link
+ * org.alphadelta.node.voting.CertificateAssembler} builds the proof of an approval.
  *
  * <p>The signer decides each vote ({@code SignerVotes}). This package must not depend on the root
  * actor, block production or the upgrade code.
