@@ -12,7 +12,7 @@ public final class RemoteSignerKeys {
           "adn.signer.built-in",
           "false",
           ValueFormat.bool(),
-          "Whether the node runs the signer in the home's folder signer/, which then has the validator's keys. 'adn cluster init --etcd' sets it.");
+          "Whether the built-in signer has the validator's keys and state in the home's folder signer/, and not in keys/ and signing/. 'adn cluster init --etcd' sets it.");
   public static final Setting<Optional<PublicKey>> LINK_KEY =
       KEYS.add(
           "adn.signer.link-key",
