@@ -71,7 +71,7 @@ public final class HomeSigner implements SignerChannels.Session, HomeStates, Aut
         };
     if (answer instanceof SignerMessage.Refused
         && store.readValidator().rollback().orElse(null) instanceof SignerMessage.Refused proof) {
-      throw new UnsafeState(proof.text());
+      throw new UnsafeState(HomeSigning.describeOldState(proof));
     }
     return CompletableFuture.completedFuture(answer);
   }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -44,6 +45,10 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
 
   /** Reads the history, also while the node runs. */
   public SigningHistory readHistory() {
+    return readState().history();
+  }
+
+  private ValidatorState readState() {
     try (StateStore store =
         FileStateStore.inNodeHome(
             directory(),
@@ -51,7 +56,7 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
             () ->
                 ValidatorState.unknown(validator())
                     .edit(next -> next.history = origin().readHistory()))) {
-      return store.readValidator().history();
+      return store.readValidator();
     }
   }
 
@@ -65,8 +70,13 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
 
   /** Returns one line that says why this state must not sign, or empty if it may. */
   public Optional<String> whyCannotSign() {
-    if (!readHistory().knowsAllSignatures()) {
-      return Optional.of(SigningOrigin.recoveryAdvice(home));
+    ValidatorState state = readState();
+    if (!state.history().knowsAllSignatures()) {
+      return Optional.of(
+          state
+              .rollback()
+              .map(HomeSigning::describeOldState)
+              .orElse(SigningOrigin.recoveryAdvice(home)));
     }
     if (new SigningFolder(home)
         .readStates().stream()
@@ -80,6 +90,12 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
     return claim().isCopy() && !isStopped()
         ? Optional.of(claim().describeCopy())
         : Optional.empty();
+  }
+
+  static String describeOldState(SignerMessage.Refused proof) {
+    return "The chain has a signature that this node did not create. Was the disk restored? "
+        + proof.text()
+        + " See docs/monitoring/damage.md.";
   }
 
   /** Fails with exit code 10 if there is a reason {@link #whyCannotSign}. */

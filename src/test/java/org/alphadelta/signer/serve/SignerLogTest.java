@@ -37,7 +37,7 @@ class SignerLogTest {
   @Test
   void refusalsTakeLimitedSpaceAndPushNoApprovalOut() throws IOException {
     Files.createFile(directory.resolve("signer.conf"));
-log().appendDecision(SignerLog.Event.APPROVED, Permission.forExactBytes(Bytes.EMPTY, "kept"));
+    log().appendDecision(SignerLog.Event.APPROVED, Permission.forExactBytes(Bytes.EMPTY, "kept"));
     for (String text : List.of("first", "second")) {
       try (RandomAccessFile full =
           new RandomAccessFile(directory.resolve("log/refusals").toFile(), "rw")) {

@@ -1,0 +1,114 @@
+package org.alphadelta.app.signer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import org.alphadelta.NotInMainnetBuild;
+import org.alphadelta.app.Adn;
+import org.alphadelta.app.SoleValidator;
+import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.Typed;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.operator.backup.MoveTicket;
+import org.alphadelta.operator.backup.SignStates;
+import org.alphadelta.operator.signer.RunningSigner;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.serve.SigningService;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A sole validator has no peer that could notice an old copy. */
+@NotInMainnetBuild
+class CopiedHomeIT {
+  @TempDir private Path directory;
+
+  private static Adn.Outcome type(String line, Object... values) {
+    return Adn.run(Typed.words(line, values));
+  }
+
+  private static void assertRefused(Adn.Outcome outcome) {
+    assertThat(outcome.exitCode()).as("%s", outcome).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(outcome.toString()).contains("is a copy");
+  }
+
+  private Path copyAfterARun(SoleValidator sole) throws IOException, InterruptedException {
+    Path copy = directory.resolve("copy");
+    sole.start();
+    sole.awaitAlphaBlocks(2);
+    sole.stop();
+    assertThat(
+            new ProcessBuilder("cp", "-a", sole.home().toString(), copy.toString())
+                .start()
+                .waitFor())
+        .isZero();
+    return copy;
+  }
+
+  @Test
+  void noCommandGivesACopyTheRightToSignButAdopt() throws Exception {
+    Path copy;
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      copy = copyAfterARun(sole);
+    }
+    HomeLayout other = new HomeLayout(directory.resolve("other"));
+    String ticket = MoveTicket.readOrCreate(other, new SecureRandom()).text();
+
+    assertRefused(type("start --home %s", copy));
+    assertRefused(type("start --check --home %s", copy));
+    assertRefused(
+        type(
+            "backup create %s --home %s --move-to %s --yes",
+            directory.resolve("move"), copy, ticket));
+    assertRefused(type("signer init --home %s --from %s --yes", directory.resolve("signer"), copy));
+    assertThat(type("signer adopt --home %s", copy).exitCode()).isNotZero();
+    assertRefused(type("start --check --home %s", copy));
+
+    Map<Path, SignRecord> states = SignStates.readAll(new HomeLayout(copy));
+    assertThat(type("signer adopt --home %s --yes", copy).exitCode()).isZero();
+    assertThat(SignStates.readAll(new HomeLayout(copy))).as("with its locks").isEqualTo(states);
+    try (SoleValidator sole = SoleValidator.of(copy)) {
+      sole.start();
+      sole.awaitAlphaBlocks(2);
+    }
+  }
+
+  @Test
+  void aRecoveryEndsTheAlarmOfThatCopyAlone() throws Exception {
+    Path copy;
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      copy = copyAfterARun(sole);
+    }
+    assertThat(type("signer recover --home %s --accept-double-signing --yes", copy).exitCode())
+        .isZero();
+    Path second = directory.resolve("second");
+    assertThat(new ProcessBuilder("cp", "-a", copy.toString(), second.toString()).start().waitFor())
+        .isZero();
+
+    assertRefused(type("start --home %s", second));
+    try (SoleValidator sole = SoleValidator.of(copy)) {
+      sole.start();
+      sole.awaitAlphaBlocks(2);
+    }
+  }
+
+  @Test
+  void theCopyOfALoneRemoteSignerDoesNotServe() throws Exception {
+    Path signer = directory.resolve("signer");
+    Path copy = directory.resolve("copy");
+    assertThat(type("signer init --home %s --network devnet", signer).exitCode()).isZero();
+    SignerHome home = SignerHome.of(signer);
+    new RunningSigner(home, new SigningService(home), Shell.ofProcess()).close();
+    assertThat(new ProcessBuilder("cp", "-a", signer.toString(), copy.toString()).start().waitFor())
+        .isZero();
+
+    assertRefused(type("signer serve --home %s --node %s@127.0.0.1:1", copy, Actors.v(1).hex()));
+    assertThat(type("signer adopt --home %s --yes", copy).exitCode()).isZero();
+    assertThat(SignerHome.of(copy).findClaim().orElseThrow().isCopy()).isFalse();
+  }
+}
