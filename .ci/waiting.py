@@ -94,7 +94,7 @@ class Home(NamedTuple):
 
     def copy(self, name: str) -> Home:
         shutil.rmtree(self.path.with_name(name), ignore_errors=True)
-        return Home(self.checkout, shutil.copytree(self.path, self.path.with_name(name)))
+        return Home(self.checkout, shutil.copytree(self.path, self.path.with_name(name), ignore=shutil.ignore_patterns("claim*")))
 
 
 class Build:

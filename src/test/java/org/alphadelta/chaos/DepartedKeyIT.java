@@ -131,7 +131,7 @@ class DepartedKeyIT {
       new Cli()
           .type(raise + " --yes", home, "http://127.0.0.1:" + remaining.restPort())
           .isRefused(ExitCode.NO, "new chains");
-      assertThat(new HomeLayout(home).signingOriginFile()).doesNotExist();
+      assertThat(new HomeLayout(home).validatorState()).doesNotExist();
     }
   }
 

@@ -67,7 +67,7 @@ class BackupTest extends BackupScene {
     assertThat(HomeTree.of(old)).isEqualTo(before);
     assertThat(HomeTree.of(backup.resolve("home")).files().keySet())
         .contains("config/pins.json", "config/local.conf", "genesis.cache")
-        .doesNotContain("signing/origin")
+        .doesNotContain("signing/origin", "signing/validator", "signing/claim")
         .noneMatch(name -> name.contains("key") || name.contains("passphrase"));
     assertThat(cli.type("backup verify %s", backup).exitsWith(0).out())
         .containsPattern("validator +ax[a-z]*1")

@@ -92,7 +92,7 @@ class HandoverRecoveryIT {
     assertExit(ExitCode.NO, cli.type(RECOVER + "--yes", victim.home(), peer.node()));
     assertThat(SignStates.readAll(home())).isEmpty();
     assertExit(ExitCode.DONE, cli.type(RECOVER + ACCEPT, victim.home(), peer.node()));
-    Files.delete(home().signingOriginFile()); // as after a crash before the last write
+    Files.delete(home().validatorState()); // as after a crash before the last write
     assertExit(ExitCode.DONE, cli.type(RECOVER + ACCEPT, victim.home(), peer.node()));
     network.start(victim);
     network.members().forEach(this::handOver);

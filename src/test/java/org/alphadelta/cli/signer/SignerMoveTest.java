@@ -72,7 +72,7 @@ class SignerMoveTest {
     assertThat(files.readPublicKeys()).isEqualTo(keys);
     assertThat(node.validatorKey()).doesNotExist();
     assertThat(signer.readState().history().knowsAllSignatures()).isTrue();
-    assertThat(node.signingOriginFile()).doesNotExist();
+    assertThat(node.validatorState()).doesNotExist();
     assertThat(SignStates.readAll(node).values()).containsExactly(record.toRemoteSignerStub());
     assertThat(rotated).isNotEmpty().noneMatch(Files::exists);
     assertThat(new SigningFolder(signer.layout()).readEntries())
