@@ -73,7 +73,9 @@ final class FileStateStore implements StateStore {
   private final Optional<Runnable> unlock;
   private final Supplier<ValidatorState> first;
 
-  /** Converts the directory before the first commit, and then does nothing. */
+  /**
+   * Converts the directory before the first commit, or finishes one that a full disk has stopped.
+   */
   private volatile Runnable beforeCommit = () -> {};
 
   private final Map<ChainId, Lock> chainLocks = new ConcurrentHashMap<>();
@@ -116,8 +118,7 @@ final class FileStateStore implements StateStore {
     store.beforeCommit =
         () -> {
           Conversion.ofHome(home.disk(), home.layout()).run();
-          store.completeValidatorFile();
-          store.beforeCommit = () -> {};
+          store.finishEarlierWork();
         };
     return store;
   }
@@ -201,6 +202,11 @@ final class FileStateStore implements StateStore {
     readValidator().chains().forEach(this::openChain);
   }
 
+  private void finishEarlierWork() {
+    completeValidatorFile();
+    beforeCommit = () -> {};
+  }
+
   /** Writes the file of a new signer, or finishes an interrupted commit. */
   private void completeValidatorFile() {
     boolean exists = readFile().isPresent();
@@ -273,7 +279,17 @@ final class FileStateStore implements StateStore {
     try {
       return compareAndWrite(reads, writes, isDirect);
     } catch (RuntimeException failed) {
-      failure = Optional.of(failed);
+      // A full disk has torn no file, and nothing signs on a chain that is just being created.
+      if (!isDirect
+          && unlock.isPresent()
+          && failed instanceof DiskFailure disk
+          && !disk.mayHaveLostWrites()
+          && writes.chains().stream()
+              .allMatch(next -> Optional.empty().equals(reads.chains().get(next.chain())))) {
+        beforeCommit = this::finishEarlierWork;
+      } else {
+        failure = Optional.of(failed);
+      }
       throw failed;
     } finally {
       locks.forEach(Lock::unlock);
