@@ -30,16 +30,13 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeProposal;
-import org.alphadelta.protocol.governance.ChangeRules;
 import org.alphadelta.protocol.governance.GovernanceContext;
-import org.alphadelta.protocol.governance.GovernanceOutcome;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.governance.ValidatorChanges;
 import org.alphadelta.protocol.governance.governor.ChangeEvent;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.BallotCast;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.ChangeRequested;
-import org.alphadelta.protocol.governance.governor.ChangeEvent.Own;
 import org.alphadelta.protocol.governance.governor.ChangeEvent.RequestAbandoned;
 import org.alphadelta.protocol.governance.governor.ChangeVoterState;
 import org.alphadelta.protocol.ledger.ChainHead;
@@ -91,19 +88,16 @@ public final class ChangeVoter
       ActorRef<CommandResult> replyTo)
       implements Command {}
 
-  /** The mempool or the signer has refused an operator's command, so it must not be resent. */
-  private record Refused(
-      Payload payload, Own abandoned, CommandResult result, ActorRef<CommandResult> replyTo)
+  /** The first attempt of a proposal has ended. After a refusal, it must not be resent. */
+  private record Attempted(Hash chain, Propose propose, Optional<CommandResult.Refused> refusal)
       implements Command {}
 
-  /** The signer has signed a typed vote. {@code answer} tells the operator. */
-  private record Signed(BallotCast cast, Runnable answer) implements Command {}
+  /** The signer has reported its votes after a typed one. {@code answer} tells the operator. */
+  private record Signed(List<SignerMessage.StandingVote> votes, Runnable answer)
+      implements Command {}
 
   /** The signer has reported the decisions on the open changes. */
   private record SignerAnswered(SignerMessage.Decisions decisions) implements Command {}
-
-  /** The first attempt needs nothing further from this actor. */
-  private record Sent(Payload payload) implements Command {}
 
   /** The current Alpha chain, and the actor that takes its transactions. */
   private record Running(ChainHead head, ActorRef<ChainPair.Command> pair) {
@@ -113,6 +107,10 @@ public final class ChangeVoter
 
     GovernanceState state() {
       return head.state().governance();
+    }
+
+    Optional<Rejection> checkVote(BallotCast cast) {
+      return ChangeVoterState.findRejection(cast, nextBlockContext(head), state());
     }
 
     boolean hasCounted(BallotCast cast) {
@@ -170,23 +168,19 @@ public final class ChangeVoter
           onDeltaHead(journal, observe);
       case Observe observe -> onAlphaHead(journal, observe);
       case Propose propose -> proposeChange(journal, propose);
-      case Vote vote -> castVote(vote);
-      case SignerAnswered answered -> {
-        running.ifPresent(alpha -> sendStandingVotes(alpha, answered.decisions()));
-        yield Effect().none();
-      }
-      case Signed signed ->
-          persist(journal, List.of(signed.cast()), after -> signed.answer().run());
-      case Refused refused -> {
-        unanswered.remove(refused.payload());
+      case Vote vote -> castVote(withOwnDecisions(journal.state()), vote);
+      case SignerAnswered(SignerMessage.Decisions decided) ->
+          recordSignedVotes(journal, decided.votes(), () -> sendStandingVotes(decided));
+      case Signed signed -> recordSignedVotes(journal, signed.votes(), signed.answer());
+      case Attempted(Hash chain, Propose propose, Optional<CommandResult.Refused> refusal) -> {
+        unanswered.remove(new Payload.ProposeChange(propose.change()));
         yield persist(
             journal,
-            List.of(refused.abandoned()),
-            after -> refused.replyTo().tell(refused.result()));
-      }
-      case Sent(Payload payload) -> {
-        unanswered.remove(payload);
-        yield Effect().none();
+            refusal.stream()
+                .map(OperatorAnswers::describeForJournal)
+                .map(why -> new RequestAbandoned(chain, propose.change(), why))
+                .toList(),
+            after -> refusal.ifPresent(propose.replyTo()::tell));
       }
     };
   }
@@ -256,21 +250,16 @@ public final class ChangeVoter
     if (refused.isPresent()) {
       return reply(propose.replyTo(), new CommandResult.Refused(refused.get()));
     }
-    return persist(
-        journal,
-        List.of(asked),
-        after ->
-            sendFirstAttempt(
-                alpha,
-                payload,
-                why -> new RequestAbandoned(alpha.chain(), asked.change(), why),
-                propose.replyTo()));
+    return persist(journal, List.of(asked), after -> sendFirstAttempt(alpha, payload, propose));
   }
 
   private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>> castVote(
-      Vote vote) {
+      ChangeVoterState state, Vote vote) {
+    boolean repeatsYes = vote.ballot() == Ballot.YES && state.hasCast(vote.change(), Ballot.YES);
     if (running.isEmpty() || ownKey().isEmpty()) {
-      return reply(vote.replyTo(), notReadyResult());
+      return reply(
+          vote.replyTo(),
+          repeatsYes ? CommandResult.waitingFor("this node to open Alpha.") : notReadyResult());
     }
     Running alpha = running.get();
     BallotCast cast =
@@ -279,13 +268,15 @@ public final class ChangeVoter
     if (alpha.hasCounted(cast)) {
       return reply(vote.replyTo(), new CommandResult.Recorded(Optional.empty()));
     }
+    // A signed Yes is sent anyway, so only the chain can refuse its repeat.
     Optional<Rejection> refused =
-        checkDeadline(vote.deadline())
+        alpha
+            .checkVote(cast)
             .or(
                 () ->
-                    ChangeVoterState.findRejection(
-                        cast, nextBlockContext(alpha.head()), alpha.state()))
-            .or(vote::objection);
+                    repeatsYes
+                        ? Optional.empty()
+                        : checkDeadline(vote.deadline()).or(vote::objection));
     if (refused.isPresent()) {
       return reply(vote.replyTo(), new CommandResult.Refused(refused.get()));
     }
@@ -307,49 +298,53 @@ public final class ChangeVoter
                 new ChainPair.Submit(
                     ChainKind.ALPHA, Draft.of(payload), vote.deadline(), Optional.of(mempool)),
             vote.replyTo(),
-            answer -> new Signed(cast, answer));
+            Signed::new);
     return Effect().none();
   }
 
-  private void sendStandingVotes(Running alpha, SignerMessage.Decisions decisions) {
+  private Effect<HashLinked<ChangeEvent>, Journaled<ChangeEvent, ChangeVoterState>>
+      recordSignedVotes(
+          Journaled<ChangeEvent, ChangeVoterState> journal,
+          List<SignerMessage.StandingVote> votes,
+          Runnable then) {
+    ChangeVoterState state = withOwnDecisions(journal.state());
+    return persist(
+        journal,
+        votes.stream()
+            .filter(vote -> vote.isSigned() && !state.hasCast(vote.proposal(), vote.ballot()))
+            .filter(
+                vote -> running.orElseThrow().state().changes().get(vote.proposal()).isPresent())
+            .map(this::toEvent)
+            .toList(),
+        after -> then.run());
+  }
+
+  private BallotCast toEvent(SignerMessage.StandingVote vote) {
+    return new BallotCast(
+        running.orElseThrow().chain(), vote.proposal(), ownKey().orElseThrow(), vote.ballot());
+  }
+
+  private void sendStandingVotes(SignerMessage.Decisions decisions) {
+    Running alpha = running.orElseThrow();
     for (SignerMessage.StandingVote vote : decisions.votes()) {
       Payload payload = new Payload.VoteOnChange(vote.proposal(), vote.ballot());
       if (sent.isSendDue(payload, alpha.head().height())
-          && ChangeRules.vote(
-                  nextBlockContext(alpha.head()),
-                  alpha.state(),
-                  ownKey().orElseThrow(),
-                  vote.proposal(),
-                  vote.ballot())
-              instanceof GovernanceOutcome.Accepted) {
+          && alpha.checkVote(toEvent(vote)).isEmpty()) {
         resend(alpha, payload);
       }
     }
   }
 
   /** An operator who is told of a refusal must be able to rely on it, so it is journaled first. */
-  private void sendFirstAttempt(
-      Running alpha,
-      Payload payload,
-      Function<String, Own> abandon,
-      ActorRef<CommandResult> replyTo) {
+  private void sendFirstAttempt(Running alpha, Payload payload, Propose propose) {
     sent.recordSent(payload, alpha.head().height());
     unanswered.add(payload);
     OperatorAnswers.sendOnce(
         context,
         alpha.pair(),
         submissionOf(payload),
-        replyTo,
-        refusal ->
-            refusal
-                .<Command>map(
-                    why ->
-                        new Refused(
-                            payload,
-                            abandon.apply(OperatorAnswers.describeForJournal(why)),
-                            why,
-                            replyTo))
-                .orElseGet(() -> new Sent(payload)));
+        propose.replyTo(),
+        refusal -> new Attempted(alpha.chain(), propose, refusal));
   }
 
   private void sendStanding(Running alpha, Payload payload, ActorRef<CommandResult> replyTo) {

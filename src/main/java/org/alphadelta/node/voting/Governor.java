@@ -80,8 +80,9 @@ public final class Governor
   /** The signer has reported the decisions on the open proposals of an Alpha chain. */
   private record SignerAnswered(Hash chain, SignerMessage.Decisions decisions) implements Command {}
 
-  /** The signer has signed a typed vote. {@code answer} tells the operator. */
-  private record Signed(Observe chain, Cast cast, Runnable answer) implements Command {}
+  /** The signer has reported its votes after a typed one. {@code answer} tells the operator. */
+  private record Signed(Observe chain, List<SignerMessage.StandingVote> votes, Runnable answer)
+      implements Command {}
 
   /** The genesis store has reported why the accounts of some open proposals are not stored. */
   private record Obstructed(Map<Hash, Rejection> byProposal) implements Command {}
@@ -213,12 +214,9 @@ public final class Governor
         takePostponedYes().ifPresent(yes -> refuseVote(yes.cast(), yes.missing()));
         yield castVote(journal, cast, missing -> postponeYes(cast, missing));
       }
-      case Signed(Observe chain, Cast cast, Runnable answer) ->
+      case Signed signed ->
           recordSignedVotes(
-              journal,
-              chain,
-              List.of(new SignerMessage.StandingVote(cast.proposal(), cast.ballot(), true)),
-              after -> answer.run());
+              journal, signed.chain(), signed.votes(), after -> signed.answer().run());
       case SignerAnswered answered -> onSignerAnswered(journal, answered);
       case YesDue due ->
           takePostponedYes()
@@ -260,15 +258,14 @@ public final class Governor
             snapshot.height(),
             snapshot.state(),
             snapshot.committees()),
-        after -> performDuties(after, observed),
-        refused -> {});
+        after -> performDuties(after, observed));
   }
 
   private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>> castVote(
       Journaled<GovernorEvent, GovernorState> journal,
       Cast cast,
       Consumer<Rejection> whenPostponed) {
-    GovernorState state = journal.state();
+    GovernorState state = withOwnDecisions(journal.state());
     Optional<Signer> self = environment.validator();
     Optional<Observe> chain = chainOf(cast.proposal());
     if (self.isPresent() && tryAnswerRepeatedVote(state, chain, cast)) {
@@ -323,7 +320,8 @@ public final class Governor
   }
 
   /**
-   * Answers a vote that a block holds. That is no new decision, so nothing can refuse it.
+   * Answers a vote that a block holds, or a Yes that is signed. Neither is a new decision, so
+   * nothing can refuse it.
    *
    * @return false if the vote is no such repeat
    */
@@ -333,10 +331,18 @@ public final class Governor
             .findCountedVote(cast.proposal(), duties.ownKeys())
             .filter(vote -> vote.ballot() == cast.ballot())
             .map(vote -> new CommandResult.Accepted(vote.transaction()));
-    if (counted.isPresent() && cast.ballot() == Ballot.YES) {
-      cast.replyTo().tell(counted.get());
+    boolean repeatsYes =
+        cast.ballot() == Ballot.YES && state.hasVotedYes(cast.proposal(), duties.ownKeys());
+    if (repeatsYes && (counted.isPresent() || chain.isEmpty())) {
+      cast.replyTo()
+          .tell(
+              counted.orElse(CommandResult.waitingFor("this node to open the proposal's chain.")));
     } else if (counted.isPresent() && chain.isPresent() && !cast.deadline().hasPassed()) {
       castAtSigner(chain.get(), cast, counted); // it may hold a later vote
+    } else if (repeatsYes
+        && GovernorDuties.acceptsVote(
+            chain.get().snapshot(), voterOn(chain.get().snapshot()), cast.proposal(), Ballot.YES)) {
+      castAtSigner(chain.get(), cast, Optional.empty());
     } else {
       return false;
     }
@@ -378,7 +384,7 @@ public final class Governor
             chain.replyTo(),
             mempool -> new Submission(vote, cast.deadline(), Optional.of(mempool)),
             cast.replyTo(),
-            answer -> new Signed(chain, cast, answer));
+            (votes, answer) -> new Signed(chain, votes, answer));
   }
 
   private void performDuties(GovernorState state, Observe chain) {
@@ -498,25 +504,17 @@ public final class Governor
         after -> {
           chains.values().forEach(chain -> performDuties(after, chain));
           retryYesIfReady(after);
-        },
-        refused -> {});
+        });
   }
 
-  /** Decides a command that cannot wait. */
+  /** Records a report, which nothing refuses. */
   private Effect<HashLinked<GovernorEvent>, Journaled<GovernorEvent, GovernorState>>
       decideAndPersist(
           Journaled<GovernorEvent, GovernorState> journal,
-          GovernorCommand command,
-          Consumer<GovernorState> then,
-          Consumer<Rejection> refused) {
-    switch (withOwnDecisions(journal.state()).decide(command)) {
-      case GovernorDecision.Decided decided -> {
-        return persistWithDerivedEvents(journal, decided, then);
-      }
-      case GovernorDecision.Postponed(Rejection missing) -> refused.accept(missing);
-      case GovernorDecision.Refused(Rejection why) -> refused.accept(why);
-    }
-    return Effect().none();
+          GovernorCommand report,
+          Consumer<GovernorState> then) {
+    return persistWithDerivedEvents(
+        journal, (GovernorDecision.Decided) journal.state().decide(report), then);
   }
 
   /** Persists the events of a decision together with their {@link FollowUpEvents}. */

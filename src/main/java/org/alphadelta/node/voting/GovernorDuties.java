@@ -19,6 +19,7 @@ import org.alphadelta.node.chain.pair.Submission;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.voting.Governor.Links;
 import org.alphadelta.node.voting.Governor.Observe;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeProposal;
 import org.alphadelta.protocol.governance.Governance;
 import org.alphadelta.protocol.governance.GovernanceOutcome;
@@ -158,30 +159,29 @@ final class GovernorDuties {
     long next = Math.max(snapshot.height(), decisions.finalHeight()) + 1;
     for (SignerMessage.StandingVote vote : decisions.votes()) {
       Hash id = vote.proposal();
-      if (Governance.vote(
-                  snapshot.nextBlockContext(), snapshot.state(), self, id, vote.ballot(), id)
-              instanceof GovernanceOutcome.Accepted
+      if (acceptsVote(snapshot, self, id, vote.ballot())
           && next <= snapshot.state().proposal(id).orElseThrow().votingEndsHeight()) {
         sendIfDue(chain, new Payload.CastVote(id, vote.ballot()));
       }
     }
-    resendReadiness(state, chain, self, next);
-  }
-
-  private void resendReadiness(GovernorState state, Observe chain, PublicKey self, long height) {
-    GovernanceSnapshot snapshot = chain.snapshot();
     state
         .readinessToSend(
             snapshot.alphaGenesisHash(),
             snapshot.state(),
             self,
-            height,
+            next,
             snapshot.parameters().freeze())
         .forEach(
             ready ->
                 sendIfDue(
                     chain,
                     new Payload.AttestReadiness(ready.proposal(), ready.alpha(), ready.delta())));
+  }
+
+  /** Returns whether the next block could hold a vote. */
+  static boolean acceptsVote(GovernanceSnapshot chain, PublicKey self, Hash id, Ballot ballot) {
+    return Governance.vote(chain.nextBlockContext(), chain.state(), self, id, ballot, id)
+        instanceof GovernanceOutcome.Accepted;
   }
 
   private void sendIfDue(Observe chain, Payload payload) {

@@ -17,18 +17,12 @@ import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.ledger.LedgerRejections;
 
 /**
- * Answers the operator after a decision has been journaled. The answer follows from the decision,
- * and the mempool and the signer only add what it waits for. There are two cases:
- *
- * <ul>
- *   <li>A <i>standing</i> decision, such as a Yes, is resent until a block holds it. It is never
- *       answered with a refusal.
- *   <li>Any other decision, such as a No, is given up if its first transaction is refused. The
- *       caller journals that, and only then passes the refusal on.
- * </ul>
+ * Answers the operator after a validator change has been journaled. It is given up if its first
+ * transaction is refused. Otherwise it <i>stands</i>, as a signed vote does: it is resent until a
+ * block holds it, and a repeat is never answered with a refusal.
  */
 final class OperatorAnswers {
-  /** Together with {@link Governor#YES_TIMEOUT}, this is shorter than the admin port waits. */
+  /** Shorter than the admin port waits. */
   static final Duration STANDING_TIMEOUT = Duration.ofMillis(1_500);
 
   /**

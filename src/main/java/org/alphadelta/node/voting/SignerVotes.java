@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
@@ -84,14 +84,15 @@ final class SignerVotes<C> {
   /**
    * Takes a vote to the signer. If its outcome is unknown, the operator's request times out.
    *
-   * @param onSigned makes the message with which the actor journals a signed vote, and then answers
+   * @param onSigned makes the message with which the actor journals what is signed, and then
+   *     answers
    */
   <M> void cast(
       Typed vote,
       RecipientRef<M> chain,
       Function<ActorRef<CommandResult>, M> submission,
       ActorRef<CommandResult> operator,
-      Function<Runnable, C> onSigned) {
+      BiFunction<List<SignerMessage.StandingVote>, Runnable, C> onSigned) {
     ActorRef<C> self = context.getSelf();
     Scheduler scheduler = context.getSystem().scheduler();
     var unused =
@@ -109,28 +110,14 @@ final class SignerVotes<C> {
                             .thenCompose(result -> deriveAnswer(vote, result)))
             .thenAccept(
                 result -> {
+                  Runnable answer = () -> operator.tell(result);
                   if (result instanceof CommandResult.Refused) {
-                    operator.tell(result);
-                  } else {
-                    answerOnceJournaled(
-                        vote,
-                        () -> operator.tell(result),
-                        answer -> self.tell(onSigned.apply(answer)));
-                  }
-                });
-  }
-
-  private void answerOnceJournaled(Typed vote, Runnable answer, Consumer<Runnable> viaActor) {
-    var signed = new SignerMessage.StandingVote(vote.proposal(), vote.ballot(), true);
-    var unused =
-        signer
-            .fetchDecisions(vote.chain(), List.of(vote.proposal()))
-            .whenComplete(
-                (decided, away) -> {
-                  if (decided != null && decided.votes().contains(signed)) {
-                    viaActor.accept(answer);
-                  } else {
                     answer.run();
+                  } else {
+                    var unusedToo =
+                        fetchStandingVotes(vote)
+                            .exceptionally(away -> List.of())
+                            .thenAccept(votes -> self.tell(onSigned.apply(votes, answer)));
                   }
                 });
   }
@@ -175,10 +162,13 @@ final class SignerVotes<C> {
   }
 
   private CompletableFuture<Optional<Ballot>> fetchStandingBallot(Typed vote) {
+    return fetchStandingVotes(vote)
+        .thenApply(votes -> votes.stream().map(SignerMessage.StandingVote::ballot).findFirst());
+  }
+
+  private CompletableFuture<List<SignerMessage.StandingVote>> fetchStandingVotes(Typed vote) {
     return signer
         .fetchDecisions(vote.chain(), List.of(vote.proposal()))
-        .thenApply(
-            decided ->
-                decided.votes().stream().map(SignerMessage.StandingVote::ballot).findFirst());
+        .thenApply(SignerMessage.Decisions::votes);
   }
 }

@@ -1,5 +1,7 @@
 package org.alphadelta.node.runtime;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import akka.actor.typed.ActorRef;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,32 +152,39 @@ public final class Pairs {
             new FileDisk(), new HomeLayout(home), TestChains.VERIFIER, validator, pins));
   }
 
-  /** Records that the node's key is new, as {@code adn init} would, unless its home has a past. */
+  /**
+   * Puts plain keys behind the signer of their home, as a start does. Unless the home has a past,
+   * the key counts as new, as after {@code adn init}.
+   */
   public static NodeEnvironment ofNewKey(NodeEnvironment node) {
-    if (node.keys().isEmpty()) {
-      return node;
-    }
-    ValidatorKeys keys = node.keys().get();
-    if (!signing(node.disk(), node.home(), keys.all()).readHistory().knowsAllSignatures()) {
-      new SigningOrigin(node.disk(), node.home(), keys.identity()).declareNeverSigned();
-    }
-    return withSigner(node);
+    return ofNewKey(node, node.disk(), node.home());
   }
 
-  private static HomeSigning signing(Disk disk, HomeLayout home, List<Signer> keys) {
-    return new HomeSigning(disk, home, keys.stream().map(Signer::publicKey).toList());
-  }
-
-  /** Puts plain keys behind the signer of their home, as a start does. */
-  public static NodeEnvironment withSigner(NodeEnvironment node) {
+  /** Like {@link #ofNewKey(NodeEnvironment)}, with the signer's own view of the home. */
+  public static NodeEnvironment ofNewKey(NodeEnvironment node, Disk disk, HomeLayout home) {
     if (node.keys().isEmpty() || SignerChannels.of(node.keys()).isPresent()) {
       return node;
     }
     List<Signer> plain = node.keys().get().all();
-    HomeSigner signer = new HomeSigner(signing(node.disk(), node.home(), plain));
+    var state = new HomeSigning(disk, home, plain.stream().map(Signer::publicKey).toList());
+    if (!state.readHistory().knowsAllSignatures()) {
+      new SigningOrigin(disk, home, state.validator()).declareNeverSigned();
+    }
+    HomeSigner signer = new HomeSigner(state);
     ValidatorKeys keys = new ValidatorKeys(plain.stream().map(signer::guard).toList());
     keys.markAllRemoteKeysKnown();
     return Records.with(node, "keys", Optional.of(keys));
+  }
+
+  /** Returns the node with these keys, oldest first, and without a signer. */
+  public static NodeEnvironment withKeys(NodeEnvironment node, Signer... keys) {
+    return Records.with(node, "keys", Optional.of(new ValidatorKeys(List.of(keys))));
+  }
+
+  /** Gives the node's validator, if it has one, the signing states of a pair. */
+  public static NodeEnvironment serving(NodeEnvironment node, GenesisPairId pair) {
+    node.signStates().ifPresent(states -> checkState(states.tryCreate(pair, false)));
+    return node;
   }
 
   /** Returns chain settings that use the system clocks. */

@@ -13,6 +13,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.node.chain.mempool.TypedVotes;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.CommandResult;
@@ -26,9 +27,9 @@ import org.alphadelta.protocol.governance.Application;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeProposal;
 import org.alphadelta.protocol.governance.ChangeRules;
+import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.governance.ValidatorChanges;
-import org.alphadelta.protocol.governance.governor.ChangeVoterState;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
@@ -42,8 +43,11 @@ class ChangeVoterTest extends RestartedActorTest {
   private static final ValidatorChange REMOVE = new ValidatorChange.Remove(v(4), Optional.empty());
   private static final boolean BEHIND = true;
   private static final boolean CAUGHT_UP = false;
+  private static final CommandResult PENDING = new CommandResult.Accepted(PAIR.id().delta());
+  private static final Rejection FULL = Rejection.of("mempool-full", "Not now.");
   private final TestChains chains = Pairs.chains(PAIR);
   private Signer self = Actors.pair(1);
+  private NodeEnvironment environment;
   private TestProbe<ChainPair.Command> pair;
   private TestProbe<CommandResult> operator;
   private ActorRef<ChangeVoter.Command> changeVoter;
@@ -54,7 +58,8 @@ class ChangeVoterTest extends RestartedActorTest {
     actors = new ActorSystemRun(home);
     pair = actors.probe();
     operator = actors.probe();
-    NodeEnvironment environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
+    environment =
+        Pairs.serving(Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self)), PAIR.id());
     changeVoter = actors.kit.spawn(ChangeVoter.create(environment, ActorSystemRun.journaling()));
   }
 
@@ -100,45 +105,43 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
-  void keepsItsFirstVoteAndGivesItUpWhenVotingEnds() {
+  void aYesIsFinalAlsoAfterARestartAndIsSentUntilVotingEnds() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
-    submitted();
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    vote(open, Ballot.YES, Optional.empty());
+    assertThat(signAndAnswer(PENDING)).isEqualTo(PENDING);
+    restart();
+    observe(CAUGHT_UP);
+    assertThat(submitted().draft().payload())
+        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.YES));
+    vote(open, Ballot.NO, Optional.empty());
     assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
-        .isEqualTo(ChangeVoterState.STILL_SENDING);
+        .isEqualTo(GovernanceRejections.YES_IS_FINAL);
 
     chains.alphaTo(open.votingEndsHeight() + 1);
     observe(CAUGHT_UP);
     assertSendsNothing();
-    assertThat(kinds())
-        .containsExactly("ChangeProposed", "BallotCast", "ChangeClosed", "BallotAbandoned");
+    assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast", "ChangeClosed");
   }
 
   @Test
-  void aJournaledYesIsNeverAnsweredWithARefusal() {
+  void aSignedYesIsJournaledOnceAndNeverAnsweredWithARefusal() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    Rejection full = Rejection.of("mempool-full", "Not now.");
-    for (Optional<Rejection> objection : List.of(Optional.<Rejection>empty(), Optional.of(full))) {
-      changeVoter.tell(
-          new ChangeVoter.Vote(
-              open.id(), Ballot.YES, objection, RequestDeadline.NEVER, operator.getRef()));
-      submitted().replyTo().orElseThrow().tell(new CommandResult.Refused(full));
-      operator.expectMessageClass(CommandResult.Recorded.class);
+    for (Optional<Rejection> objection : List.of(Optional.<Rejection>empty(), Optional.of(FULL))) {
+      vote(open, Ballot.YES, objection);
+      assertThat(signAndAnswer(new CommandResult.Refused(FULL)))
+          .isInstanceOf(CommandResult.Recorded.class);
+      assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast");
     }
-    chains.alphaTo(chains.alpha.height() + SentTransactions.RESEND_BLOCKS);
+    restart();
+    vote(open, Ballot.YES, Optional.empty());
+    operator.expectMessageClass(CommandResult.Recorded.class);
+
     observe(CAUGHT_UP);
     Pairs.include(chains, 1, submitted().draft().payload());
     observe(CAUGHT_UP);
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    vote(open, Ballot.YES, Optional.empty());
     operator.expectMessage(new CommandResult.Recorded(Optional.empty()));
   }
 
@@ -164,13 +167,11 @@ class ChangeVoterTest extends RestartedActorTest {
   void anotherValidatorsDecisionsAreNotSentAndBarNoVote() {
     ChangeProposal open = proposed(2, add(7));
     observe(CAUGHT_UP);
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
+    vote(open, Ballot.YES, Optional.empty());
+    signAndAnswer(PENDING);
     changeVoter.tell(
         new ChangeVoter.Propose(
             REMOVE, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
-    submitted();
     submitted();
 
     self = Actors.pair(3);
@@ -185,47 +186,35 @@ class ChangeVoterTest extends RestartedActorTest {
   }
 
   @Test
-  void aNoIsNeverSignedAgainUnasked() {
+  void aNoThatWasSignedJustBeforeACrashIsJournaledAndSent() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
-    submitted();
+    vote(open, Ballot.NO, Optional.empty());
+    Payload no = submitted().draft().payload();
+    TypedVotes.sign(environment, chains.alpha, no);
     restart();
     observe(CAUGHT_UP);
-    assertSendsNothing();
 
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
-    assertThat(submitted().draft().payload())
-        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.YES));
+    assertThat(submitted().draft().payload()).isEqualTo(no);
+    assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast");
   }
 
   @Test
-  void theLateRefusalOfANoLeavesTheNextYesStanding() {
+  void aRefusedNoIsNotCastAndLeavesTheNextYesStanding() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    ChangeVoter.Vote no =
-        new ChangeVoter.Vote(
-            open.id(), Ballot.NO, Optional.empty(), RequestDeadline.NEVER, operator.getRef());
-    changeVoter.tell(no);
+    vote(open, Ballot.NO, Optional.empty());
     ActorRef<CommandResult> replyToNo = submitted().replyTo().orElseThrow();
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
-    submitted();
+    vote(open, Ballot.YES, Optional.empty());
+    signAndAnswer(PENDING);
 
-    CommandResult refusal =
-        new CommandResult.Refused(Rejection.of("approval-needed", "Ask the signer."));
-    replyToNo.tell(refusal);
-    operator.expectMessage(refusal);
+    replyToNo.tell(CommandResult.TOO_LATE);
+    operator.expectMessage(CommandResult.TOO_LATE);
 
-    assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast", "BallotCast");
-    changeVoter.tell(no);
-    assertThat(operator.expectMessageClass(CommandResult.Refused.class).code())
-        .isEqualTo(ChangeVoterState.STILL_SENDING);
+    observe(CAUGHT_UP);
+    assertThat(submitted().draft().payload())
+        .isEqualTo(new Payload.VoteOnChange(open.id(), Ballot.YES));
+    assertThat(kinds()).containsExactly("ChangeProposed", "BallotCast");
   }
 
   @Test
@@ -245,10 +234,8 @@ class ChangeVoterTest extends RestartedActorTest {
   void withARemoteSignerAJournaledYesIsNotSentAndBarsNoNo() {
     ChangeProposal open = proposed(2, REMOVE);
     observe(CAUGHT_UP);
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            open.id(), Ballot.YES, Optional.empty(), RequestDeadline.NEVER, operator.getRef()));
-    submitted();
+    vote(open, Ballot.YES, Optional.empty());
+    signAndAnswer(PENDING);
     ScriptedKey key = new ScriptedKey(v(1));
     self = key;
     restart();
@@ -366,21 +353,43 @@ class ChangeVoterTest extends RestartedActorTest {
         new ChangeVoter.Observe(PAIR.id().alpha(), head, behind, Optional.of(pair.getRef())));
   }
 
+  /** Types a vote once the signer has answered all earlier polls. */
+  private void vote(ChangeProposal change, Ballot ballot, Optional<Rejection> objection) {
+    awaitEarlierMessages();
+    changeVoter.tell(
+        new ChangeVoter.Vote(
+            change.id(), ballot, objection, RequestDeadline.NEVER, operator.getRef()));
+  }
+
+  /** Plays the mempool for a typed vote, and returns what the operator is told. */
+  private CommandResult signAndAnswer(CommandResult ofMempool) {
+    ChainPair.Submit typed = submitted();
+    TypedVotes.sign(environment, chains.alpha, typed.draft().payload());
+    typed.replyTo().orElseThrow().tell(ofMempool);
+    return operator.receiveMessage();
+  }
+
   private ChainPair.Submit submitted() {
     return pair.expectMessageClass(ChainPair.Submit.class);
   }
 
-  /** The refusal of an impossible vote shows that the voter has handled all earlier messages. */
   private void assertSendsNothing() {
-    changeVoter.tell(
-        new ChangeVoter.Vote(
-            PAIR.id().alpha(),
-            Ballot.YES,
-            Optional.empty(),
-            RequestDeadline.NEVER,
-            operator.getRef()));
-    operator.expectMessageClass(CommandResult.Refused.class);
+    awaitEarlierMessages();
     pair.expectNoMessage(Duration.ZERO);
+  }
+
+  /** Waits for two impossible votes to be refused. The signer's answer may follow the first. */
+  private void awaitEarlierMessages() {
+    for (int i = 0; i < 2; i++) {
+      changeVoter.tell(
+          new ChangeVoter.Vote(
+              PAIR.id().alpha(),
+              Ballot.YES,
+              Optional.empty(),
+              RequestDeadline.NEVER,
+              operator.getRef()));
+      operator.expectMessageClass(CommandResult.Refused.class);
+    }
   }
 
   private List<String> kinds() {

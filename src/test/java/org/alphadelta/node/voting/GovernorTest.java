@@ -14,18 +14,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.GenesisHeader;
-import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.bootstrap.ServedGenesis;
+import org.alphadelta.node.chain.mempool.TypedVotes;
 import org.alphadelta.node.chain.pair.Submission;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.CommandResult;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,8 +62,12 @@ class GovernorTest extends RestartedActorTest {
   private static final GenesisPair TARGET = Pairs.successor(SOURCE, 3, 1000);
   private static final List<Cid> FILES = Pairs.terms(SOURCE, TARGET, 40).parameterFiles();
   private static final int SELF = 2;
+  private static final CommandResult PENDING = new CommandResult.Accepted(SOURCE.delta().hash());
+  private static final CommandResult FULL =
+      new CommandResult.Refused(Rejection.of("mempool-full", "Not now."));
 
   private final TestChains chains = Pairs.chains(SOURCE);
+  private Signer[] keys = {};
   private NodeEnvironment environment;
 
   /** One probe plays both node and operator, so that their messages arrive in order. */
@@ -74,13 +81,21 @@ class GovernorTest extends RestartedActorTest {
 
   @BeforeEach
   void begin() {
-    environment = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(SELF)));
+    holdKeys(Actors.pair(SELF));
     proposal = Pairs.propose(chains, 1, Pairs.terms(SOURCE, TARGET, 40));
     live();
   }
 
+  private void holdKeys(Signer... held) {
+    keys = held;
+  }
+
   @Override
   protected void live() {
+    environment = Pairs.observer(home, SOURCE);
+    if (keys.length > 0) {
+      environment = Pairs.serving(Pairs.ofNewKey(Pairs.withKeys(environment, keys)), SOURCE.id());
+    }
     actors = new ActorSystemRun(home);
     told = actors.probe();
     governor =
@@ -136,9 +151,8 @@ class GovernorTest extends RestartedActorTest {
 
   @Test
   void votesWithTheKeyThatTheCommitteeNames() {
-    environment = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(9)));
+    holdKeys(Actors.pair(9), Actors.pair(SELF));
     restart();
-    environment.keys().orElseThrow().add(Actors.pair(SELF));
     observe();
 
     cast(proposal, Ballot.NO);
@@ -224,8 +238,14 @@ class GovernorTest extends RestartedActorTest {
     }
   }
 
-  /** Returns all messages so far, using a refused vote as a barrier. */
+  /** Returns all messages so far, also those that follow the signer's answer to a poll. */
   private List<Object> orders() {
+    List<Object> orders = ordersBeforeARefusedVote();
+    orders.addAll(ordersBeforeARefusedVote());
+    return orders;
+  }
+
+  private List<Object> ordersBeforeARefusedVote() {
     cast(SOURCE.alpha().hash(), Ballot.NO);
     List<Object> orders = new ArrayList<>();
     while (true) {
@@ -246,10 +266,35 @@ class GovernorTest extends RestartedActorTest {
     store(TARGET);
   }
 
+  /** Takes a vote as far as its signature. The mempool has not answered yet. */
+  private void castAndSign(Ballot ballot) {
+    Payload vote = new Payload.CastVote(proposal, ballot);
+    cast(proposal, ballot);
+    assertThat(order()).isEqualTo(new Submission(vote, Optional.of(operator())));
+    TypedVotes.sign(environment, chains.alpha, vote);
+  }
+
+  /** Lets the mempool answer, and returns what the operator is told. */
+  private CommandResult answerAfter(CommandResult ofMempool) {
+    mempoolReply.orElseThrow().tell(ofMempool);
+    return answer();
+  }
+
   private void decideYes() {
     prepare();
-    cast(proposal, Ballot.YES);
-    assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
+    orders();
+    castAndSign(Ballot.YES);
+    assertThat(answerAfter(PENDING)).isEqualTo(PENDING);
+  }
+
+  private List<Ballot> journaledBallots() {
+    return actors.journal(Streams.GOVERNOR).stream()
+        .flatMap(
+            event ->
+                event instanceof GovernorEvent.VoteCast cast
+                    ? Stream.of(cast.ballot())
+                    : Stream.empty())
+        .toList();
   }
 
   private void includeOwnYes() {
@@ -267,8 +312,9 @@ class GovernorTest extends RestartedActorTest {
     actors.time.timePasses(Governor.YES_TIMEOUT);
     assertThat(((CommandResult.Refused) order()).code()).isEqualTo("parameters-not-pinned");
     store(TARGET);
-    cast(proposal, Ballot.YES);
-    assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
+    orders();
+    castAndSign(Ballot.YES);
+    answerAfter(PENDING);
     assertThat(actors.journal(Streams.GOVERNOR))
         .hasAtLeastOneElementOfType(GovernorEvent.ProposalRecorded.class)
         .contains(
@@ -319,29 +365,46 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void anOldJournalDoesNotUndoAVoteThatCameAfterIt() {
     observe();
-    cast(proposal, Ballot.NO);
     orders();
+    castAndSign(Ballot.NO);
+    answerAfter(PENDING);
     // A backup or a replica ends here. The validator goes on, and its vote changes on the chain.
     Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.NO));
     restart();
-    Pairs.include(chains, SELF, new Payload.CastVote(proposal, Ballot.ABSTAIN));
+    Payload abstain = new Payload.CastVote(proposal, Ballot.ABSTAIN);
+    TypedVotes.sign(environment, chains.alpha, abstain);
+    Pairs.include(chains, SELF, abstain);
     observe();
     assertThat(orders()).noneMatch(Submission.class::isInstance);
   }
 
-  @Test
-  void aNoThatHasNotReachedTheChainIsSignedAgainOnlyIfTheOperatorAsks() {
-    observe();
-    cast(proposal, Ballot.NO);
+  @ParameterizedTest
+  @EnumSource
+  void aVoteThatWasSignedJustBeforeACrashIsJournaledAndSent(Ballot ballot) {
+    prepare();
     orders();
+    castAndSign(ballot);
     restart();
     observe();
-    assertThat(orders()).noneMatch(Submission.class::isInstance);
 
-    cast(proposal, Ballot.NO);
     assertThat(order())
-        .isEqualTo(
-            new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.of(operator())));
+        .isEqualTo(new Submission(new Payload.CastVote(proposal, ballot), Optional.empty()));
+    assertThat(journaledBallots()).containsExactly(ballot);
+  }
+
+  @Test
+  void eachNewBallotIsJournaledOnceBeforeItsAnswer() {
+    prepare();
+    orders();
+    List<Ballot> expected = new ArrayList<>();
+    for (Ballot ballot : List.of(Ballot.NO, Ballot.ABSTAIN, Ballot.NO, Ballot.YES)) {
+      expected.add(ballot);
+      for (int typed = 0; typed < 2; typed++) {
+        castAndSign(ballot);
+        assertThat(answerAfter(PENDING)).isEqualTo(PENDING);
+        assertThat(journaledBallots()).isEqualTo(expected);
+      }
+    }
   }
 
   @Test
@@ -461,8 +524,9 @@ class GovernorTest extends RestartedActorTest {
   @Test
   void aYesLiftsTheBudgetAndAWithdrawalReleasesTheFiles() {
     prepare();
-    tracked();
-    cast(proposal, Ballot.YES);
+    orders();
+    castAndSign(Ballot.YES);
+    mempoolReply.orElseThrow().tell(PENDING);
     assertThat(tracked().open())
         .containsExactly(new GenesisStore.OpenProposal(proposal, FILES, true));
 
@@ -476,9 +540,10 @@ class GovernorTest extends RestartedActorTest {
   void withARemoteSignerAJournaledYesIsNotSentAndBarsNoNo() {
     decideYes();
     ScriptedKey key = new ScriptedKey(Actors.v(SELF));
-    environment = Records.with(environment, "keys", Optional.of(ValidatorKeys.of(key)));
+    holdKeys(key);
     restart();
     observe();
+    orders();
     RequestDeadline deadline = RequestDeadline.after(Duration.ofHours(1));
     governor.tell(new Governor.Cast(proposal, Ballot.NO, deadline, operator()));
     var typed = (Submission) ActorSystemRun.awaitMessage(told, Submission.class::isInstance);
@@ -491,8 +556,7 @@ class GovernorTest extends RestartedActorTest {
     // The signer has signed, but its answer is lost.
     key.votes().add(new SignerMessage.StandingVote(proposal, Ballot.NO, true));
     typed.replyTo().orElseThrow().tell(CommandResult.notReady("The connection has ended."));
-    assertThat(ActorSystemRun.awaitMessage(told, CommandResult.class::isInstance))
-        .isInstanceOf(CommandResult.Recorded.class);
+    assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
     observe();
 
     assertThat(ActorSystemRun.awaitMessage(told, Submission.class::isInstance))
@@ -512,24 +576,36 @@ class GovernorTest extends RestartedActorTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"mempool-full", "needs-approval", "not-ready", "yes-is-final"})
-  void aJournaledYesIsNeverAnsweredWithARefusal(String code) {
+  void aSignedYesIsNeverAnsweredWithARefusal(String code) {
     CommandResult refusal = new CommandResult.Refused(Rejection.of(code, "Not now."));
-    decideYes();
-    mempoolReply.orElseThrow().tell(refusal);
-    CommandResult first = answer();
+    prepare();
+    orders();
+    castAndSign(Ballot.YES);
+    CommandResult first = answerAfter(refusal);
     assertThat(first).isInstanceOf(CommandResult.Recorded.class);
+    assertThat(journaledBallots()).containsExactly(Ballot.YES);
 
-    cast(proposal, Ballot.YES);
-    assertThat(order()).isEqualTo(vote(proposal, Optional.of(operator())));
-    mempoolReply.orElseThrow().tell(refusal);
-    assertThat(answer()).isEqualTo(first);
+    castAndSign(Ballot.YES);
+    assertThat(answerAfter(refusal)).isEqualTo(first);
   }
 
   @Test
-  void aJournaledYesIsAnsweredThoughTheSignerIsSilent() {
+  void aRepeatedYesIsNotCheckedAgain() throws IOException {
     decideYes();
-    actors.time.timePasses(OperatorAnswers.STANDING_TIMEOUT);
-    assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
+    Files.delete(environment.home().parameters(TARGET.delta().parameters().cid()));
+
+    castAndSign(Ballot.YES);
+
+    assertThat(answerAfter(PENDING)).isEqualTo(PENDING);
+  }
+
+  @Test
+  void aRepeatedYesIsRefusedIfVotingHasEndedWithoutIt() {
+    decideYes();
+    chains.alphaTo(chains.alpha.height() + 10);
+    observe();
+
+    assertThat(refusal(proposal, Ballot.YES).code()).isEqualTo("voting-over");
   }
 
   @Test
@@ -554,25 +630,31 @@ class GovernorTest extends RestartedActorTest {
                     .transaction()));
   }
 
-  @Test
-  void theJournalSaysThatARefusedNoWasNotCast() {
-    observe();
-    cast(proposal, Ballot.NO);
+  @ParameterizedTest
+  @EnumSource
+  void aRefusedVoteIsNotCast(Ballot ballot) {
+    prepare();
+    orders();
+    cast(proposal, ballot);
     order();
-    mempoolReply
-        .orElseThrow()
-        .tell(new CommandResult.Refused(Rejection.of("same-ballot", "It is pending.")));
-    assertThat(answer()).isInstanceOf(CommandResult.Recorded.class);
-    assertThat(actors.journal(Streams.GOVERNOR)).last().isInstanceOf(GovernorEvent.VoteCast.class);
+    assertThat(answerAfter(CommandResult.TOO_LATE)).isEqualTo(CommandResult.TOO_LATE);
 
-    cast(proposal, Ballot.NO);
-    order();
-    CommandResult refusal = new CommandResult.Refused(Rejection.of("mempool-full", "Not now."));
-    mempoolReply.orElseThrow().tell(refusal);
-    assertThat(answer()).isEqualTo(refusal);
-    assertThat(actors.journal(Streams.GOVERNOR))
-        .last()
-        .isInstanceOf(GovernorEvent.VoteAbandoned.class);
+    restart();
+    observe();
+    assertThat(orders()).noneMatch(Submission.class::isInstance);
+    assertThat(journaledBallots()).isEmpty();
+  }
+
+  @Test
+  void aSignedNoWaitsForRoomInTheMempool() {
+    observe();
+    orders();
+    castAndSign(Ballot.NO);
+    assertThat(answerAfter(FULL)).isInstanceOf(CommandResult.Recorded.class);
+
+    observe();
+    assertThat(order())
+        .isEqualTo(new Submission(new Payload.CastVote(proposal, Ballot.NO), Optional.empty()));
   }
 
   @Test
@@ -582,7 +664,7 @@ class GovernorTest extends RestartedActorTest {
     observe();
     assertThat(orders()).anyMatch(Submission.class::isInstance);
 
-    environment = Records.with(environment, "keys", Optional.of(ValidatorKeys.of(Actors.pair(3))));
+    holdKeys(Actors.pair(3));
     restart();
     observe();
     assertThat(orders()).noneMatch(Submission.class::isInstance);
@@ -677,9 +759,8 @@ class GovernorTest extends RestartedActorTest {
 
   @Test
   void aNodeWithoutAValidatorKeyRefusesToVoteAndSaysSo() {
-    actors.close();
-    environment = Pairs.observer(home, SOURCE);
-    live();
+    holdKeys();
+    restart();
     prepare();
     assertThat(refusal(proposal, Ballot.YES).found()).contains("no validator key");
   }

@@ -92,12 +92,12 @@ public sealed interface ChangeEvent extends Canonical {
       @Field(1) Hash chain, @Field(2) ValidatorChange change, @Field(3) String reason)
       implements Own {}
 
-  /** This validator will send a vote. */
+  /** This validator has cast a vote. */
   record BallotCast(
       @Field(1) Hash chain, @Field(2) Hash id, @Field(3) PublicKey voter, @Field(4) Ballot ballot)
       implements Own {}
 
-  /** This validator has stopped sending a vote. */
+  /** This validator has stopped sending a vote. Only earlier releases wrote this. */
   record BallotAbandoned(@Field(1) Hash chain, @Field(2) Hash id, @Field(3) String reason)
       implements Own {}
 

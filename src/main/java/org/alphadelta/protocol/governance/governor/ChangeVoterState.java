@@ -1,5 +1,6 @@
 package org.alphadelta.protocol.governance.governor;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.CommitteeHistory;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.ChangeRules;
 import org.alphadelta.protocol.governance.GovernanceContext;
 import org.alphadelta.protocol.governance.GovernanceOutcome;
@@ -34,13 +36,15 @@ import org.pcollections.TreePMap;
  * @param recorded for each change, the number of its {@link ChangeEvent#steps} in the journal
  * @param followed for each chain, the number of changes that Delta has followed
  * @param requests the own proposal and the own request that are not on chain yet
+ * @param ballots the last own vote on each change
  */
 public record ChangeVoterState(
     TreePMap<Hash, Integer> recorded,
     TreePMap<Hash, Integer> followed,
-    List<ChangeRequested> requests) {
+    List<ChangeRequested> requests,
+    TreePMap<Hash, BallotCast> ballots) {
   public static final ChangeVoterState EMPTY =
-      new ChangeVoterState(TreePMap.empty(), TreePMap.empty(), List.of());
+      new ChangeVoterState(TreePMap.empty(), TreePMap.empty(), List.of(), TreePMap.empty());
 
   /** The most steps in one journal write. A node that starts from a snapshot may find many. */
   public static final int MAX_STEPS = 1_000;
@@ -52,18 +56,19 @@ public record ChangeVoterState(
     return switch (event) {
       case ChangeRequested e ->
           with(
-              Stream.concat(requestsWithout(e.chain(), e.change()).stream(), Stream.of(e))
-                  .toList());
-      case RequestAbandoned e -> with(requestsWithout(e.chain(), e.change()));
-      case BallotCast e -> this;
-      case BallotAbandoned e -> this;
+              Stream.concat(requestsWithout(e.chain(), e.change()).stream(), Stream.of(e)).toList(),
+              ballots);
+      case RequestAbandoned e -> with(requestsWithout(e.chain(), e.change()), ballots);
+      case BallotCast e -> with(requests, ballots.plus(e.id(), e));
+      case BallotAbandoned e -> with(requests, ballots.minus(e.id()));
       case DeltaFollowed e ->
-          new ChangeVoterState(recorded, increment(followed, e.chain()), requests);
+          new ChangeVoterState(recorded, increment(followed, e.chain()), requests, ballots);
       case Step step ->
           new ChangeVoterState(
               increment(recorded, step.id()),
               followed,
-              requests.stream().filter(own -> !showsInclusionOf(step, own)).toList());
+              requests.stream().filter(own -> !showsInclusionOf(step, own)).toList(),
+              ballots);
     };
   }
 
@@ -72,7 +77,14 @@ public record ChangeVoterState(
    * been given. Ask only the result what this validator is sending.
    */
   public ChangeVoterState withOnlyDecisionsOf(Predicate<PublicKey> isOwn) {
-    return with(requests.stream().filter(one -> isOwn.test(one.sender())).toList());
+    return with(
+        requests.stream().filter(one -> isOwn.test(one.sender())).toList(),
+        ballots.minusAll(Maps.filterValues(ballots, one -> !isOwn.test(one.voter())).keySet()));
+  }
+
+  /** Returns whether this ballot is the last that the journal has for a change. */
+  public boolean hasCast(Hash change, Ballot ballot) {
+    return Stream.ofNullable(ballots.get(change)).anyMatch(own -> own.ballot() == ballot);
   }
 
   /**
@@ -195,8 +207,9 @@ public record ChangeVoterState(
     return requests.stream().filter(own -> !isSameChainAndCategory(own, chain, change)).toList();
   }
 
-  private ChangeVoterState with(List<ChangeRequested> newRequests) {
-    return new ChangeVoterState(recorded, followed, newRequests);
+  private ChangeVoterState with(
+      List<ChangeRequested> newRequests, TreePMap<Hash, BallotCast> newBallots) {
+    return new ChangeVoterState(recorded, followed, newRequests, newBallots);
   }
 
   private static TreePMap<Hash, Integer> increment(TreePMap<Hash, Integer> counts, Hash key) {

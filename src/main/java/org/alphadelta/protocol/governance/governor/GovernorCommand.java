@@ -43,7 +43,7 @@ public sealed interface GovernorCommand {
       Optional<Rejection> uncertifiable)
       implements GovernorCommand {}
 
-  /** Reports the last vote that the remote signer has signed, for whichever machine. */
+  /** Reports the last vote that the signer has signed, for whichever machine. */
   record RecordSignedVote(Hash chain, PublicKey self, Hash proposal, Ballot ballot)
       implements GovernorCommand {}
 

@@ -135,10 +135,7 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(5) boolean matches)
       implements Own {}
 
-  /**
-   * This validator decided to vote on an upgrade proposal. With a local key, the vote is sent only
-   * after this event is in the journal. With a remote signer, the event follows the signature.
-   */
+  /** This validator has cast a vote on an upgrade proposal. The event follows the signature. */
   record VoteCast(
       @Field(1) Hash chain,
       @Field(2) Hash proposal,
@@ -146,7 +143,7 @@ public sealed interface GovernorEvent extends Canonical {
       @Field(4) Optional<PublicKey> voter)
       implements OwnDecision {}
 
-  /** The signer or the mempool has refused this validator's No or Abstain, so it was not cast. */
+  /** This validator's No or Abstain was refused, and not cast. Only earlier releases wrote this. */
   @Encoded(maxBytes = 4 * Codec.SMALL_BYTES)
   record VoteAbandoned(
       @Field(1) Hash chain,

@@ -82,7 +82,7 @@ class GovernorStateTest {
   void aReplayOfTheJournalGivesTheSameState() {
     observe();
     prepare();
-    take(decideVote(Ballot.YES));
+    castAndSign(Ballot.YES);
     polls.vote(v(2), id, Ballot.YES);
     observe();
     GovernorState replayed = GovernorState.EMPTY;
@@ -117,7 +117,7 @@ class GovernorStateTest {
     onDisk = Optional.empty();
     assertThat(code(decideVote(Ballot.YES))).as("lost since").isEqualTo("genesis-not-rebuilt");
     onDisk = Optional.of(expected());
-    take(decideVote(Ballot.YES));
+    castAndSign(Ballot.YES);
     assertThat(state.ownVote(id).orElseThrow().ballot()).isEqualTo(Ballot.YES);
   }
 
@@ -133,7 +133,7 @@ class GovernorStateTest {
     observe();
     pinAndRebuild(id, id);
     onDisk = Optional.of(expected());
-    take(decideVote(Ballot.YES));
+    castAndSign(Ballot.YES);
     polls.vote(v(2), id, Ballot.YES);
     assertThat(take(decideReadiness()))
         .containsExactly(
@@ -148,22 +148,18 @@ class GovernorStateTest {
   @Test
   void noAndAbstainNeedNoParameters() {
     observe();
-    take(decideVote(Ballot.NO));
-    assertThat(decideVote(Ballot.NO))
-        .as("a repeat is signed, but is no new decision")
-        .isEqualTo(new GovernorDecision.Decided(List.of()));
-    take(decideVote(Ballot.ABSTAIN));
+    castAndSign(Ballot.NO);
+    castAndSign(Ballot.ABSTAIN);
+    assertThat(state.ownVote(id).orElseThrow().ballot()).isEqualTo(Ballot.ABSTAIN);
   }
 
   @Test
-  void aSecondYesIsNoNewDecision() {
+  void aVoteIsNotJournaledBeforeItIsSigned() {
     observe();
     prepare();
-    take(decideVote(Ballot.YES));
-    assertThat(decideVote(Ballot.YES)).isEqualTo(new GovernorDecision.Decided(List.of()));
-    assertThat(code(decideVote(Ballot.NO))).isEqualTo("yes-is-final");
-    polls.vote(v(2), id, Ballot.YES);
-    assertThat(code(decideVote(Ballot.YES))).isEqualTo("yes-is-final");
+    for (Ballot ballot : Ballot.values()) {
+      assertThat(take(decideVote(ballot))).isEmpty();
+    }
   }
 
   @Test
@@ -172,6 +168,7 @@ class GovernorStateTest {
     prepare();
     polls.vote(v(2), id, Ballot.YES);
     assertThat(code(decideVote(Ballot.YES))).isEqualTo("yes-is-final");
+    assertThat(code(decideVote(Ballot.NO))).isEqualTo("yes-is-final");
   }
 
   @Test
@@ -180,39 +177,6 @@ class GovernorStateTest {
     prepare();
     polls.at(36);
     assertThat(code(decideVote(Ballot.YES))).isEqualTo("voting-over");
-  }
-
-  @Test
-  void aDecidedVoteIsSentUntilTheChainHoldsIt() {
-    observe();
-    prepare();
-    take(decideVote(Ballot.YES));
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
-    assertThat(state.yesVotesToSend(id, polls.state, v(2), 11)).isEmpty();
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 35)).hasSize(1);
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 36)).isEmpty();
-    polls.vote(v(2), id, Ballot.YES);
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 12)).isEmpty();
-  }
-
-  /** A restore or an old replica brings back the journal as it was after any earlier event. */
-  @Test
-  void anOldCopyOfTheJournalSendsOnlyAYesThatWasDecidedAndIsNotCounted() {
-    observe();
-    prepare();
-    for (Ballot replaced : List.of(Ballot.NO, Ballot.ABSTAIN)) {
-      take(decideVote(replaced));
-      polls.vote(v(2), id, replaced);
-      observe();
-    }
-    assertThat(ballotsThatOldCopiesSend()).isEmpty();
-
-    take(decideVote(Ballot.YES));
-    assertThat(ballotsThatOldCopiesSend()).containsExactly(Ballot.YES);
-
-    polls.vote(v(2), id, Ballot.YES);
-    observe();
-    assertThat(ballotsThatOldCopiesSend()).isEmpty();
   }
 
   @Test
@@ -229,30 +193,19 @@ class GovernorStateTest {
     assertThat(journal).filteredOn(GovernorEvent.VoteCast.class::isInstance).hasSize(1);
   }
 
-  private List<Ballot> ballotsThatOldCopiesSend() {
-    List<Ballot> sent = new ArrayList<>();
-    GovernorState copy = GovernorState.EMPTY;
-    for (GovernorEvent event : journal) {
-      copy = copy.withEvent(event);
-      copy.yesVotesToSend(CHAIN, polls.state, v(2), 11).forEach(vote -> sent.add(vote.ballot()));
-    }
-    return sent;
-  }
-
   @Test
-  void aChangeThatTheChainWouldRefuseIsNeitherDecidedNorSentAgain() {
+  void aChangeThatTheChainWouldRefuseIsNotDecided() {
     observe();
     prepare();
-    take(decideVote(Ballot.NO));
+    castAndSign(Ballot.NO);
     polls.vote(v(2), id, Ballot.NO).vote(v(2), id, Ballot.ABSTAIN);
     polls.vote(v(2), id, Ballot.NO).vote(v(2), id, Ballot.ABSTAIN);
     observe();
 
     assertThat(observe()).as("the changed vote is journaled once").isEmpty();
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).isEmpty();
     assertThat(code(decideVote(Ballot.NO))).isEqualTo("too-many-vote-changes");
-    take(decideVote(Ballot.YES));
-    assertThat(state.yesVotesToSend(CHAIN, polls.state, v(2), 11)).hasSize(1);
+    castAndSign(Ballot.YES);
+    assertThat(state.hasVotedYes(id, List.of())).isTrue();
   }
 
   @Test
@@ -334,11 +287,16 @@ class GovernorStateTest {
     prepare();
     assertThat(decideVote(Ballot.YES, Optional.empty(), Optional.of(founders)))
         .isEqualTo(new GovernorDecision.Postponed(founders));
-    assertThat(take(decideVote(Ballot.NO, Optional.of(junk), Optional.of(founders)))).hasSize(1);
+    assertThat(take(decideVote(Ballot.NO, Optional.of(junk), Optional.of(founders)))).isEmpty();
   }
 
   private static String missing(GovernorDecision decision) {
     return ((GovernorDecision.Postponed) decision).missing().code();
+  }
+
+  private void castAndSign(Ballot ballot) {
+    take(decideVote(ballot));
+    take(state.decide(new GovernorCommand.RecordSignedVote(CHAIN, v(2), id, ballot)));
   }
 
   private GovernorDecision decideVote(Ballot ballot) {
