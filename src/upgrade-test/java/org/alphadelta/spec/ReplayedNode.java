@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.engine.FaultyDisk;
@@ -28,30 +29,35 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.swap.ChainSwapEvent;
+import org.alphadelta.node.swap.MirroredHome;
 import org.alphadelta.node.swap.ReplayedSwap;
+import org.alphadelta.protocol.consensus.message.PolkaCertificate;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteSignature;
 import org.alphadelta.protocol.consensus.message.VoteType;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.SafetyViolation;
 import org.alphadelta.protocol.consensus.signing.SignRequest;
-import org.alphadelta.protocol.consensus.signing.SigningOwner;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.SourceAccounts;
+import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.AlphaView;
 import org.alphadelta.protocol.ledger.BlockRules;
+import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.ledger.BlockVerdict;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.ChainOrigin;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.Block;
+import org.alphadelta.signer.ChainChannel;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.ParameterStore;
 import org.alphadelta.storage.signing.AttestationSlot;
 import org.alphadelta.storage.signing.FileSignState;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * An honest validator of {@code Swap.tla}. Its rules, signing states and swap files are the node's
@@ -74,7 +80,8 @@ final class ReplayedNode {
   ReplayedOrders orders;
   ReplayedSwap swap;
   private ReplayedPair pair;
-  private final Map<ChainId, SigningOwner> owners = new HashMap<>();
+  private NodeEnvironment environment;
+  private final Map<ChainId, ChainSigning> owners = new HashMap<>();
 
   ReplayedNode(ValidatorKeys keys, Map<ChainKind, ReplayedChain> source, GenesisPair target) {
     this.keys = keys;
@@ -82,9 +89,7 @@ final class ReplayedNode {
     this.target = target;
     new ChainDirectory(disk, HOME, SOURCE.id()).createIfAbsent(SOURCE);
     new ChainPointer(disk, HOME).pointAt(SOURCE.id());
-    SigningOrigin origin = new SigningOrigin(disk, HOME, keys.identity());
-    origin.declareNeverSigned();
-    origin.tryInitializeState(SOURCE.id());
+    Pairs.serving(startSigner(), SOURCE.id());
     for (ChainKind kind : ChainKind.values()) {
       new ParameterStore(disk, HOME).write(target.of(kind).parameters().canonical());
     }
@@ -94,12 +99,15 @@ final class ReplayedNode {
   private void start() {
     owners.clear();
     orders = new ReplayedOrders();
-    pair = new ReplayedPair(keys, kind -> source.get(kind).head());
-    NodeEnvironment environment =
+    environment = startSigner();
+    pair = new ReplayedPair(environment.keys().orElseThrow(), kind -> source.get(kind).head());
+    swap = new ReplayedSwap(environment, journal, this::receive);
+  }
+
+  private NodeEnvironment startSigner() {
+    NodeEnvironment keyless =
         new NodeEnvironment(disk, HOME, TestChains.VERIFIER, Optional.empty(), Pairs.pins(SOURCE));
-    swap =
-        new ReplayedSwap(
-            Records.with(environment, "keys", Optional.of(keys)), journal, this::receive);
+    return MirroredHome.withSigner(Records.with(keyless, "keys", Optional.of(keys)));
   }
 
   private void receive(UpgradeProtocol.Notification order) {
@@ -148,7 +156,7 @@ final class ReplayedNode {
 
   void writeMark(ChainKind kind) throws IOException, SafetyViolation {
     for (long limit : pair.limits(kind)) {
-      owner(SOURCE.id().chain(kind)).forbidSigningAbove(limit);
+      owner(source.get(kind).head()).forbidSigningAbove(limit);
     }
   }
 
@@ -168,7 +176,7 @@ final class ReplayedNode {
   boolean signs(ChainKind kind) throws IOException, SafetyViolation {
     ChainHead head = source.get(kind).head();
     return pair.startsNextHeight(kind)
-        && owner(head.chain()).keyFor(head.nextHeight(), head.committee()).isPresent();
+        && owner(head).keyFor(head.nextHeight(), head.committee()).isPresent();
   }
 
   /** Validates the block after {@code head}, and signs it through the signing state. */
@@ -176,11 +184,33 @@ final class ReplayedNode {
       throws IOException, SafetyViolation {
     assertThat(BlockRules.validateAndExecute(head, block, alpha, TestChains.VERIFIER))
         .isInstanceOf(BlockVerdict.Valid.class);
-    SigningOwner owner = owner(head.chain());
+    ChainSigning owner = owner(head);
     PublicKey key = owner.keyFor(block.height(), head.committee()).orElseThrow();
     Vote vote = new Vote(VoteType.PRECOMMIT, block.height(), 0, Optional.of(block.hash()), key);
-    SigningOwner.Outcome outcome = owner.sign(SignRequest.of(vote, Optional.empty(), List.of()));
-    return new VoteSignature(key, ((SigningOwner.Outcome.Signed) outcome).message().signature());
+    SignRequest request = SignRequest.of(vote, Optional.of(polka(head, block)), List.of());
+    owner.startHeight(block.height(), List.of());
+    owner.sign(request);
+    // The first poll may only recall the state.
+    return Stream.generate(owner::pollReplies)
+        .limit(2)
+        .flatMap(news -> news.stream().flatMap(memory -> memory.messages().stream()))
+        .filter(request.message()::hasSameContent)
+        .map(signed -> new VoteSignature(key, signed.signature()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new AssertionError(
+                    SignerChannels.of(environment.keys()).flatMap(SignerChannels::refusal)));
+  }
+
+  /** The specification leaves out prevotes. */
+  private static PolkaCertificate polka(ChainHead head, Block block) {
+    List<VoteSignature> prevotes = new ArrayList<>();
+    for (PublicKey key : head.committee().keys()) {
+      Vote vote = new Vote(VoteType.PREVOTE, block.height(), 0, Optional.of(block.hash()), key);
+      prevotes.add(new VoteSignature(key, Actors.pair(key).sign(vote.signingBytes(head.chain()))));
+    }
+    return PolkaCertificate.of(block.height(), 0, block.hash(), prevotes);
   }
 
   /**
@@ -221,9 +251,25 @@ final class ReplayedNode {
         .toList();
   }
 
-  private SigningOwner owner(ChainId chain) {
+  private ChainSigning owner(ChainHead head) {
+    ChainChannel.Blocks blocks =
+        new ChainChannel.Blocks() {
+          @Override
+          public <T> Optional<T> read(ChainId chain, Function<BlockStore, Optional<T>> reading) {
+            return chain.equals(SOURCE.id().chain(chain.kind()))
+                ? reading.apply(source.get(chain.kind()))
+                : Optional.empty();
+          }
+        };
     return owners.computeIfAbsent(
-        chain, id -> SigningOwner.of(id, keys, signState(id), Optional.empty(), false));
+        head.chain(),
+        id ->
+            new ChainSigning(
+                id,
+                environment.keys().orElseThrow(),
+                environment.signStates().orElseThrow().open(id),
+                SignerChannels.of(environment.keys()).orElseThrow().open(head.origin(), blocks),
+                false));
   }
 
   private FileSignState signState(ChainId chain) {

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.validator;
 
-
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.node.p2p.mesh.Peers;
@@ -43,7 +42,7 @@ import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;
-import org.alphadelta.storage.signing.SigningOrigin;
+import org.alphadelta.storage.signing.HomeStates;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -166,11 +165,8 @@ class SuccessionJoinTest extends RestartedActorTest {
     new ChainDirectory(environment.disk(), environment.home(), SECOND.id()).createIfAbsent(SECOND);
 
     validator = Optional.of(Actors.pair(1));
-    var origin =
-        new SigningOrigin(
-            environment.disk(), environment.home(), new ValidatorId(Actors.pair(1).publicKey()));
-    origin.declareNeverSigned();
-    assertThat(origin.tryInitializeState(FIRST.id()) && origin.tryInitializeState(SECOND.id()))
+    HomeStates states = Pairs.machine(home, pins, validator).signStates().orElseThrow();
+    assertThat(states.tryCreate(FIRST.id(), false) && states.tryCreate(SECOND.id(), false))
         .isTrue();
     restart();
 

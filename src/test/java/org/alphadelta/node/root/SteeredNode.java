@@ -183,8 +183,6 @@ final class SteeredNode implements AutoCloseable {
   /** Creates the pair's directory and both signing states of validator 1. */
   static void prepare(Path directory, GenesisPair pair) throws IOException {
     new ChainDirectory(new FileDisk(), new HomeLayout(directory), pair.id()).createIfAbsent(pair);
-    for (ChainKind kind : ChainKind.values()) {
-      Pairs.signState(directory, pair.id().chain(kind)).createIfAbsent();
-    }
+    Pairs.serving(Pairs.machine(directory, Pairs.pins(pair), Optional.of(SELF)), pair.id());
   }
 }

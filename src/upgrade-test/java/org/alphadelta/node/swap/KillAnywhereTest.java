@@ -21,7 +21,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.storage.chain.ChainPointer;
-import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
@@ -198,14 +197,9 @@ class KillAnywhereTest {
         .before()
         .forEach(
             (path, content) -> {
-              if (path.equals(new HomeLayout(HOME).signingOriginFile())) {
-                assertThat(
-                        CheckedFile.verifyAndStripHeader(files.getOrDefault(path, Bytes.EMPTY))
-                            .orElseThrow()
-                            .utf8())
-                    .as(what + ": the origin only gains the new chains")
-                    .startsWith(CheckedFile.verifyAndStripHeader(content).orElseThrow().utf8());
-              } else if (!path.equals(pointer) && !path.equals(marked)) {
+              if (!path.equals(pointer)
+                  && !path.equals(marked)
+                  && !path.equals(new HomeLayout(HOME).validatorState())) {
                 assertThat(files.get(path)).as(what + ": " + path).isEqualTo(content);
               }
             });

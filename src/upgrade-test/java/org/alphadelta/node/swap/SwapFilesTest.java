@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.Bytes;
@@ -86,9 +87,8 @@ class SwapFilesTest {
   @Test
   void aValidatorThatHasRotatedUpgradesWithItsNewKeyAndKeepsItsIdentity() {
     KeyPair first = KeyPair.ofSeed(SwapWorld.hash("a key that has left").bytes());
-    NodeEnvironment environment = WORLD.machine(disk, HOME, Optional.of(first));
+    NodeEnvironment environment = WORLD.machine(disk, HOME, first, WORLD.key(1));
     WORLD.settle(environment);
-    environment.keys().orElseThrow().add(WORLD.key(1));
 
     Saga saga = new Saga(WORLD, environment, journal).run();
 
@@ -198,6 +198,40 @@ class SwapFilesTest {
         .isEqualTo(Obstacle.Kind.DISK_FAILED);
     disk.limitFreeSpace(Long.MAX_VALUE);
     assertThat(Saga.files(disk, LAYOUT.temporary())).isEmpty();
+  }
+
+  /** The disk is full from each of the writes in {@code signing/} on, until it is repaired. */
+  @Test
+  void aFullDiskUnderTheSignerBlocksTheUpgradeUntilThereIsRoom() {
+    settled(WORLD, 1);
+    for (int room = 0; ; room++) {
+      AtomicInteger writesLeft = new AtomicInteger(Integer.MAX_VALUE);
+      Disk filling =
+          InterceptedDisk.of(
+              disk.copy(),
+              (operation, file) -> {
+                if ((operation.equals("write") || operation.equals("append"))
+                    && file.startsWith(LAYOUT.signing())
+                    && file.toString().endsWith(".new")
+                    && writesLeft.getAndDecrement() <= 0) {
+                  throw new DiskFailure(operation, file, "No space left on device");
+                }
+              });
+      Saga saga = new Saga(WORLD, WORLD.machine(filling, HOME, 1), new ArrayList<>()).alone();
+      saga.deliver(new UpgradeProtocol.Prepare(WORLD.sourceId(), WORLD.proposal));
+      writesLeft.set(room);
+      saga.deliver(new UpgradeProtocol.Activate(WORLD.sourceId(), WORLD.certificate));
+      saga.deliver(new UpgradeProtocol.DeltaClosed(WORLD.sourceId(), 41, SwapWorld.hash("D")));
+      if (writesLeft.get() >= 0) {
+        assertThat(room).as("the attestation, two states, and their records").isGreaterThan(5);
+        return;
+      }
+      assertThat(saga.upgrade().obstacle()).map(Obstacle::kind).contains(Obstacle.Kind.DISK_FAILED);
+
+      writesLeft.set(Integer.MAX_VALUE);
+      saga.deliver(new Retry(Occasion.OPERATOR));
+      assertThat(saga.orders).as("room for %s writes", room).anyMatch(StartAlpha.class::isInstance);
+    }
   }
 
   @Test

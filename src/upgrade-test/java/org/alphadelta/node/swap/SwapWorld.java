@@ -27,6 +27,7 @@ import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.node.runtime.NodeEnvironment;
+import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteSignature;
@@ -52,9 +53,9 @@ import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFile;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.ParameterStore;
-import org.alphadelta.storage.signing.SigningOrigin;
 
 /**
  * One approved upgrade with real signatures from fixed seeds. On testnet g0, v1 to v4 are governors
@@ -121,7 +122,19 @@ final class SwapWorld {
   }
 
   NodeEnvironment machine(Disk disk, Path home, Optional<Signer> validator) {
-    return new NodeEnvironment(disk, new HomeLayout(home), this::verify, validator, pins());
+    return machine(disk, home, validator.stream().toArray(Signer[]::new));
+  }
+
+  /** Starts a process whose signer has these keys, oldest first. */
+  NodeEnvironment machine(Disk disk, Path home, Signer... keys) {
+    NodeEnvironment node =
+        new NodeEnvironment(
+            disk, new HomeLayout(home), this::verify, Optional.<Signer>empty(), pins());
+    if (keys.length == 0) {
+      return node;
+    }
+    node = Pairs.withKeys(node, keys);
+    return disk instanceof FileDisk ? Pairs.ofNewKey(node) : MirroredHome.withSigner(node);
   }
 
   /**
@@ -150,15 +163,7 @@ final class SwapWorld {
           environment.home().consensusLog(sourceId(), kind),
           "agreement on " + kind);
     }
-    environment
-        .keys()
-        .ifPresent(
-            keys -> {
-              var origin =
-                  new SigningOrigin(environment.disk(), environment.home(), keys.identity());
-              origin.declareNeverSigned();
-              origin.tryInitializeState(sourceId());
-            });
+    Pairs.serving(environment, sourceId());
     pin(environment, target.alpha().parameters());
     pin(environment, target.delta().parameters());
   }

@@ -354,11 +354,11 @@ public final class SwapFiles {
 
   /**
    * Converts a disk failure, such as a full disk, to an obstacle that blocks the upgrade until a
-   * retry succeeds. A failed sync is rethrown and stops the node, because the content on disk is
-   * then unknown.
+   * retry succeeds. A failed sync, or a failed write of the signing state, is rethrown and stops
+   * the node, because the content on disk is then unknown.
    */
   private Obstacle toObstacleOrThrow(DiskFailure failure) {
-    if (failure.isSyncFailure()) {
+    if (failure.isSyncFailure() || failure.mayHaveLostWrites()) {
       throw failure;
     }
     return logAndConvertToObstacle(failure);

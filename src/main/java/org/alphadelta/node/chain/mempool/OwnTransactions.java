@@ -182,7 +182,6 @@ public final class OwnTransactions {
         return repeated;
       }
       Transaction transaction = pool.buildTransaction(signer, draft);
-
       Optional<Bytes> context =
           request
               .predecessor()

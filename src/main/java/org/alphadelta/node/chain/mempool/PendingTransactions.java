@@ -57,7 +57,6 @@ final class PendingTransactions implements AutoCloseable {
   private final TransactionTracker tracker;
   private final TransactionPool pool;
   private final TransactionWatches watches;
-
   private final MempoolFile file;
   private final ChainId chain;
   private final ChainKind kind;

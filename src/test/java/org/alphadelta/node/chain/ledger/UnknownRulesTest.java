@@ -130,7 +130,7 @@ class UnknownRulesTest extends ActorSystemTest {
   @Test
   void aLaterStartStopsTheNodeBeforeItSigns() throws IOException {
     storeBlocks();
-    Pairs.signState(home, CHAINS.alpha.chain()).createIfAbsent();
+    Pairs.serving(environment.node(), PAIR.id());
 
     TestProbe<ChainPair.Notification> node = start(PAIR, Pairs.staying(PAIR));
 

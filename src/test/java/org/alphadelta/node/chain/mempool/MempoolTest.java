@@ -84,7 +84,9 @@ class MempoolTest extends ActorSystemTest {
     actors = new ActorSystemRun(home);
     sender = actors.probe();
     agreement = actors.probe();
-    NodeEnvironment node = Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1)));
+    NodeEnvironment node =
+        Pairs.serving(
+            Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1))), SOURCE.id());
     ChainSettings settings =
         Pairs.settings(
             Actors.v(1), MAX, InstantSource.fixed(Instant.ofEpochMilli(1_000)), nanos::get);

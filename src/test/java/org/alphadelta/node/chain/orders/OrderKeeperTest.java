@@ -72,7 +72,8 @@ class OrderKeeperTest extends ActorSystemTest {
     mempool = actors.probe();
     environment =
         new ChainEnvironment(
-            Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1))),
+            Pairs.serving(
+                Pairs.machine(home, Pairs.pins(SOURCE), Optional.of(Actors.pair(1))), SOURCE.id()),
             Pairs.settings(Actors.v(1), 1_000, InstantSource.system(), nanos::get));
     book = new OrderBook(environment);
     store(SOURCE);

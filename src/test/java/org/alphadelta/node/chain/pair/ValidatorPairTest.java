@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import com.google.common.collect.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
+import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.node.chain.ChainEnvironment;
@@ -46,6 +48,7 @@ import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.signer.serve.HomeSigner;
 import org.alphadelta.storage.signing.FileSignState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,17 +80,14 @@ class ValidatorPairTest {
     kit = ActorSystemRun.inRealTime(home);
     node = kit.createTestProbe();
     peers = kit.createTestProbe();
-
-    for (ChainKind kind : ChainKind.values()) {
-      Pairs.signState(home, PAIR.id().chain(kind)).createIfAbsent();
-    }
     start();
   }
 
   private void start(KeyPair... laterKeys) {
     KeyPair self = Actors.pair(1);
-    environment = Pairs.machine(home, Pairs.pins(PAIR), Optional.of(self));
-    List.of(laterKeys).forEach(environment.keys().orElseThrow()::add);
+    Signer[] keys = Lists.asList(self, laterKeys).toArray(Signer[]::new);
+    environment =
+        Pairs.serving(Pairs.ofNewKey(Pairs.withKeys(Pairs.observer(home, PAIR), keys)), PAIR.id());
     pair =
         kit.spawn(
             ChainPair.create(
@@ -226,7 +226,10 @@ class ValidatorPairTest {
   @Test
   void bothChainsGoOnWithARotatedKeyThroughRestartsAroundItsFirstHeight() throws Exception {
     KeyPair next = Actors.pair(2);
-    environment.keys().orElseThrow().add(next);
+    environment
+        .keys()
+        .orElseThrow()
+        .add(((HomeSigner) environment.signStates().orElseThrow()).guard(next));
     pair.tell(new ChainPair.StartDelta());
     until(ChainKind.DELTA, 1);
     Application application =
@@ -251,7 +254,7 @@ class ValidatorPairTest {
 
     headWhen(ChainKind.DELTA, head -> head.height() > head.committees().lastChangeHeight());
     headWhen(ChainKind.ALPHA, head -> head.height() > effective + 1);
-    assertThat(environment.validator()).contains(next);
+    assertThat(environment.validator().map(Signer::publicKey)).contains(next.publicKey());
     kit.stop(pair);
     for (ChainKind kind : ChainKind.values()) {
       SignRecord record = Pairs.signState(home, PAIR.id().chain(kind)).load().orElseThrow();
