@@ -29,7 +29,7 @@ public final class TestVolumes implements AutoCloseable {
       entries.forEach(entry -> Directories.copy(entry, directory.resolve(entry.getFileName())));
     }
     Directories.delete(aside);
-Directories.adoptHomesIn(directory);
+    Directories.adoptHomesIn(directory);
     Files.createFile(Files.createDirectory(directory.resolve("lost+found")).resolve("#12"));
     return directory;
   }

@@ -78,6 +78,7 @@ final class FileStateStore implements StateStore {
    */
   private volatile Runnable beforeCommit = () -> {};
 
+  private final Lock finishing = new ReentrantLock();
   private final Map<ChainId, Lock> chainLocks = new ConcurrentHashMap<>();
   private final Map<ChainId, ChainFiles> chainFiles = new ConcurrentHashMap<>();
 
@@ -259,7 +260,12 @@ final class FileStateStore implements StateStore {
 
   @Override
   public boolean commit(Reads reads, Writes writes) {
-    beforeCommit.run();
+    finishing.lock();
+    try {
+      beforeCommit.run();
+    } finally {
+      finishing.unlock();
+    }
     List<Lock> locks =
         reads.chains().keySet().stream()
             .sorted(Comparator.comparing(chain -> chain.canonical().hex()))
@@ -330,8 +336,14 @@ final class FileStateStore implements StateStore {
     }
   }
 
+  /** A file that was there has gone with its volume. It must not pass for an empty state. */
   private Content readContent() {
-    return readFile().orElseGet(this::readEarlierFiles);
+    boolean wasThere = cached.isPresent();
+    Optional<Content> found = readFile();
+    if (found.isEmpty() && wasThere) {
+      throw new DiskFailure("read", path(home), "no such file");
+    }
+    return found.orElseGet(() -> new Content(first.get(), List.of()));
   }
 
   /** A node's home may get another key. The state of the last one then counts for nothing. */
@@ -345,14 +357,6 @@ final class FileStateStore implements StateStore {
           path(home), 0, "the file belongs to another validator than signer.conf");
     }
     return Optional.empty();
-  }
-
-  /** A file that was there has gone with its volume. It must not pass for an empty state. */
-  private Content readEarlierFiles() {
-    if (cached.isPresent()) {
-      throw new DiskFailure("read", path(home), "no such file");
-    }
-    return new Content(first.get(), List.of());
   }
 
   private Content decode(Bytes bytes) {
@@ -370,8 +374,10 @@ final class FileStateStore implements StateStore {
 
   private void writeContent(Content content) {
     Bytes bytes = content.canonical();
-    Content readable = decode(bytes);
+    var readable =
+        Content.CODEC.decode(bytes).orThrow(why -> new StoreDamage(path(home), 0, why.sentence()));
     file(home.disk()).replace(bytes);
+    cached = Optional.of(new Cached(bytes, readable));
     durable = Optional.of(readable);
   }
 

@@ -65,7 +65,10 @@ class CopiedHomeIT {
         type(
             "backup create %s --home %s --move-to %s --yes",
             directory.resolve("move"), copy, ticket));
-    assertRefused(type("signer init --home %s --network devnet --from %s --yes", directory.resolve("signer"), copy));
+    assertRefused(
+        type(
+            "signer init --home %s --network devnet --from %s --yes",
+            directory.resolve("signer"), copy));
     assertThat(type("signer adopt --home %s", copy).exitCode()).isNotZero();
     assertRefused(type("start --check --home %s", copy));
 
@@ -107,7 +110,8 @@ class CopiedHomeIT {
     assertThat(new ProcessBuilder("cp", "-a", signer.toString(), copy.toString()).start().waitFor())
         .isZero();
 
-    assertRefused(type("signer serve --home %s --node %s", copy, Actors.v(1).hex() + "@127.0.0.1:1"));
+    assertRefused(
+        type("signer serve --home %s --node %s", copy, Actors.v(1).hex() + "@127.0.0.1:1"));
     assertThat(type("signer adopt --home %s --yes", copy).exitCode()).isZero();
     assertThat(SignerHome.of(copy).findClaim().orElseThrow().isCopy()).isFalse();
   }

@@ -541,7 +541,13 @@ public class MainnetHandoverIT {
    */
   private static Map<String, Hash> content(Path home) {
     Map<String, Hash> files = new TreeMap<>(HomeTree.of(home).files());
-    files.keySet().removeIf(name -> name.endsWith("journal.anchor") || name.contains("quarantine"));
+    files
+        .keySet()
+        .removeIf(
+            name ->
+                name.endsWith("journal.anchor")
+                    || name.endsWith("claim")
+                    || name.contains("quarantine"));
     return files;
   }
 

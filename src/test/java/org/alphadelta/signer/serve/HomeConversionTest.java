@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.alphadelta.TestFiles;
 import org.alphadelta.app.release.PackedHome;
 import org.alphadelta.core.Hash;
@@ -107,6 +109,25 @@ class HomeConversionTest {
     new HomeSigner(signing(new FileDisk())).close();
     assertThat(signing(new FileDisk()).whyCannotSign()).isEmpty();
     assertThat(TestFiles.contents(home.root())).isEqualTo(before);
+  }
+
+  @Test
+  void answersAnotherThreadWhileItConverts() {
+    AtomicReference<StateStore> open = new AtomicReference<>();
+    List<ValidatorState> answers = new ArrayList<>();
+    Disk reading =
+        InterceptedDisk.of(
+            new FileDisk(),
+            (operation, path) -> {
+              if (operation.equals("rename")) {
+                answers.add(open.get().readValidator());
+              }
+            });
+    try (StateStore store = signing(reading).open()) {
+      open.set(store);
+      ValidatorState converted = StateTransaction.run(store, StateTransaction::validator);
+      assertThat(answers).containsOnly(converted);
+    }
   }
 
   @Test

@@ -3,8 +3,11 @@ package org.alphadelta.journal.inspect.verify;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Findings;
@@ -120,6 +123,33 @@ final class ChainFacts {
                 findings.addWrong(
                     journaled.at(),
                     "the chain does not contain the recorded " + journaled.event().name()));
+  }
+
+  /**
+   * Checks that every vote of this validator in the chain state has a matching {@code VoteCast}
+   * event in the journal. The node always writes that event before it sends a vote.
+   *
+   * @param raised the height of a raised watermark; a restored journal may lack votes up to there
+   */
+  void checkOwnVotesAreJournaled(
+      GovernanceState state, Set<PublicKey> own, long raised, BiConsumer<EventId, String> report) {
+    state
+        .votes()
+        .forEach(
+            (key, counted) -> {
+              if (own.contains(key.voter())
+                  && counted.height() > raised
+                  && counted.height() <= observed
+                  && !governance.factsOf(key.proposal()).ownBallots.contains(counted.ballot())) {
+                report.accept(
+                    last,
+                    "the chain holds this validator's vote "
+                        + counted.ballot()
+                        + " on "
+                        + key.proposal()
+                        + ", but the journal has no record of casting it");
+              }
+            });
   }
 
   private void compare(Fact fact, Findings findings) {

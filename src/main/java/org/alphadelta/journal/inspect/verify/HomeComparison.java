@@ -448,6 +448,18 @@ final class HomeComparison implements SemanticCheck {
     }
     ChainFacts facts = new ChainFacts(governance, chain);
     facts.compare(state, heldAlpha, findings);
+    Set<PublicKey> own = Set.copyOf(home.validatorKeyFiles().readPublicKeys());
+    // A cluster of release 0.4.0 recovered from a restored database without a raised watermark.
+    home.validatorId()
+        .filter(
+            id ->
+                signing.isOriginalJournal()
+                    && !signing.isStateAtRemoteSigner(pair.pair().chain(ChainKind.ALPHA)))
+        .map(id -> signing.raisedWatermarkHeight(pair.pair().chain(ChainKind.ALPHA), id))
+        .ifPresent(
+            raised ->
+                facts.checkOwnVotesAreJournaled(
+                    state, own, raised, isShared ? findings::addUnchecked : findings::addWrong));
   }
 
   private void checkVoteInBlock(

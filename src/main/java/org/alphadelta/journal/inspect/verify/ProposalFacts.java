@@ -3,9 +3,11 @@ package org.alphadelta.journal.inspect.verify;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -48,6 +50,9 @@ final class ProposalFacts {
   final Map<PublicKey, RecordedEvent<VoteRecorded>> votes = new TreeMap<>();
 
   final Map<PublicKey, RecordedEvent<ReadinessRecorded>> ready = new TreeMap<>();
+
+  /** Every ballot that this validator has decided to cast. */
+  final Set<Ballot> ownBallots = EnumSet.noneOf(Ballot.class);
 
   Optional<Proposal> proposal() {
     return recorded.map(journaled -> journaled.event().proposal());

@@ -48,7 +48,7 @@ public final class RecordedGovernance {
       case ReadinessRecorded e ->
           findOrCreateFacts(e.proposal()).ready.put(e.voter(), new RecordedEvent<>(at, e));
       case TallyRecorded e -> findOrCreateFacts(e.proposal()).tally = Optional.of(e);
-      case GovernorEvent.VoteCast e -> {}
+      case GovernorEvent.VoteCast e -> findOrCreateFacts(e.proposal()).ownBallots.add(e.ballot());
       case RatifierEvent e ->
           findOrCreateFacts(e.proposal()).decision = Optional.of(new RecordedEvent<>(at, e));
       case StatusRecorded e -> {

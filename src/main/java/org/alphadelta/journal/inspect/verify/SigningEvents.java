@@ -45,6 +45,8 @@ final class SigningEvents {
    */
   private Optional<EventId> stopped = Optional.empty();
 
+  private boolean isFirst;
+
   SigningEvents(HomeLayout home) {
     this.home = home;
   }
@@ -69,7 +71,7 @@ final class SigningEvents {
           mergeExpectedSignState(at, e.chain(), e.key(), 0, Optional.of(e.lastHeight()));
       case NodeEvent.NodeStopped e -> stopped = Optional.of(at);
       case NodeEvent.NodeStarted e -> stopped = Optional.empty();
-      case NodeEvent.JournalBegan e -> {}
+      case NodeEvent.JournalBegan e -> isFirst = e.before().isEmpty();
       case NodeEvent.AccountsInherited e -> {}
       case NodeEvent.SeatTaken e -> {}
       case NodeEvent.SeatLost e -> {}
@@ -87,6 +89,34 @@ final class SigningEvents {
                 now.at(),
                 Math.max(before.raised(), now.raised()),
                 now.lastHeight().or(before::lastHeight)));
+  }
+
+  /**
+   * Returns whether the journal is the home's original one, and not a replacement for an earlier
+   * journal. Only the original is sure to contain all of this validator's votes.
+   */
+  boolean isOriginalJournal() {
+    return isFirst;
+  }
+
+  /**
+   * Returns whether a signer owns the state. Its node is rebuilt or restored without a watermark.
+   */
+  boolean isStateAtRemoteSigner(ChainId chain) {
+    return new SigningFolder(home)
+        .readEntries().stream()
+            .anyMatch(
+                entry ->
+                    entry instanceof SigningFolder.State state
+                        && state.record().chain().equals(chain)
+                        && state.record().isRemoteSignerStub());
+  }
+
+  /** Returns the height up to which an operator has raised a watermark, or 0. */
+  long raisedWatermarkHeight(ChainId chain, ValidatorId validator) {
+    return Optional.ofNullable(states.get(home.signState(chain, validator)))
+        .map(Known::raised)
+        .orElse(0L);
   }
 
   void compareWithFiles(Findings findings) {
