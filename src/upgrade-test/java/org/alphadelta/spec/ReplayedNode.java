@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.alphadelta.Records;
 import org.alphadelta.chaos.engine.FaultyDisk;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -189,10 +190,11 @@ final class ReplayedNode {
     Vote vote = new Vote(VoteType.PRECOMMIT, block.height(), 0, Optional.of(block.hash()), key);
     SignRequest request = SignRequest.of(vote, Optional.of(polka(head, block)), List.of());
     owner.startHeight(block.height(), List.of());
+    owner.sign(SignRequest.of(prevote(block, key), Optional.empty(), List.of()));
     owner.sign(request);
-    // The first poll may only recall the state.
+    // The first poll may only recall the state, and a refusal is reported once it is repeated.
     return Stream.generate(owner::pollReplies)
-        .limit(2)
+        .limit(4)
         .flatMap(news -> news.stream().flatMap(memory -> memory.messages().stream()))
         .filter(request.message()::hasSameContent)
         .map(signed -> new VoteSignature(key, signed.signature()))
@@ -203,12 +205,16 @@ final class ReplayedNode {
                     SignerChannels.of(environment.keys()).flatMap(SignerChannels::refusal)));
   }
 
-  /** The specification leaves out prevotes. */
+  private static Vote prevote(Block block, PublicKey key) {
+    return new Vote(VoteType.PREVOTE, block.height(), 0, Optional.of(block.hash()), key);
+  }
+
+  /** The specification leaves out prevotes, so all members have cast theirs. */
   private static PolkaCertificate polka(ChainHead head, Block block) {
     List<VoteSignature> prevotes = new ArrayList<>();
     for (PublicKey key : head.committee().keys()) {
-      Vote vote = new Vote(VoteType.PREVOTE, block.height(), 0, Optional.of(block.hash()), key);
-      prevotes.add(new VoteSignature(key, Actors.pair(key).sign(vote.signingBytes(head.chain()))));
+      Bytes signed = prevote(block, key).signingBytes(head.chain());
+      prevotes.add(new VoteSignature(key, Actors.pair(key).sign(signed)));
     }
     return PolkaCertificate.of(block.height(), 0, block.hash(), prevotes);
   }
