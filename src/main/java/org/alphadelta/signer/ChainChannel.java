@@ -29,9 +29,9 @@ import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 
 /**
- * Sends the requests of one chain's engine to the remote signer, and adds the proofs from the block
- * store: the block before each height, and the changes of the committee. The public methods belong
- * to the engine's thread.
+ * Sends the requests of one chain's engine to its signer, and adds the proofs from the block store:
+ * the block before each height, and the changes of the committee. The public methods belong to the
+ * engine's thread.
  */
 public final class ChainChannel implements SignerChannel {
   /** The pause after a refusal. The same request may succeed once an operator has acted. */

@@ -279,18 +279,21 @@ public final class ChainGuard {
 
   /** Returns the signing state, with the newest commit certificate that the signer has. */
   public SignRecord signingState() {
-    // The state of a home of 0.5.0 remembers only its last message.
+    HeightMemory stored = record.memory();
     HeightMemory memory =
-        record
-            .last()
-            .filter(last -> record.memory().messages().isEmpty())
-            .map(record.memory()::with)
-            .orElse(record.memory());
-    return record.with(
         lastChange
             .map(CommitteeChange::certificate)
-            .filter(commit -> commit.height() > memory.finalHeight())
-            .map(memory::forHeightAfter)
+            .filter(commit -> commit.height() > stored.finalHeight())
+            .map(stored::forHeightAfter)
+            .orElse(stored);
+    // A home of 0.5.0 remembers only its last message, which may be far above the last change.
+    return record.with(
+        record
+            .last()
+            .filter(
+                last ->
+                    memory.messages().isEmpty() && last.position().height() > memory.finalHeight())
+            .map(memory::with)
             .orElse(memory));
   }
 

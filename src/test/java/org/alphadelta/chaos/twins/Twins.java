@@ -20,10 +20,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.ValidatorKeys;
@@ -31,7 +29,9 @@ import org.alphadelta.protocol.consensus.engine.Effect;
 import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineConfig;
 import org.alphadelta.protocol.consensus.engine.EngineInput;
+import org.alphadelta.protocol.consensus.engine.EngineStage;
 import org.alphadelta.protocol.consensus.engine.PeerIdentity;
+import org.alphadelta.protocol.consensus.engine.StageSigner;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.round.Proposers;
@@ -77,8 +77,7 @@ final class Twins {
    * thread.
    */
   static final class World {
-    private final ChainId chain =
-        new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.tagged("twins/chain"));
+    private final ChainId chain = EngineStage.CHAIN;
     private final VerificationCache cache = new VerificationCache(true);
     private final List<Signer> signers = new ArrayList<>();
     private final Committee committee;
@@ -120,15 +119,16 @@ final class Twins {
         new EngineConfig(
             world.chain, any -> Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD, false);
     for (int i = 0; i < TwinSchedule.NODES; i++) {
-      Signer signer = world.signers.get(i);
-      MemoryPorts ports = new MemoryPorts(world.chain, signer.publicKey());
+      ValidatorKeys keys = ValidatorKeys.of(world.signers.get(i));
+      var signer = new StageSigner(EngineStage.GENESIS, EngineStage.FOUNDERS, keys, state -> {});
+      signer.follow(world.committee);
       engines[i] =
           world.engines.create(
               config,
-              new Engine.Storage(ports, ports, Optional.empty()),
+              signer.storageWith(new MemoryLog()),
               world.cache,
               Twins::names,
-              Optional.of(ValidatorKeys.of(signer)));
+              Optional.of(keys));
       timers.add(new EnumMap<>(TimeoutKind.class));
       blocks.add(Optional.empty());
     }
@@ -265,7 +265,6 @@ final class Twins {
       case Effect.Marked e -> {}
       case Effect.EvidenceFound e -> checker.accused(e.evidence());
       case Effect.PeerRefused e -> {}
-      case Effect.SigningRefused e -> {}
       case Effect.Withheld e -> {}
       case Effect.SafetyStop e -> {
         if (!twin(node)) {

@@ -15,16 +15,13 @@ import java.util.TreeMap;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.chaos.engine.FaultyDisk.Fault;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.ValidatorKeys;
@@ -32,7 +29,9 @@ import org.alphadelta.protocol.consensus.engine.Effect;
 import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineConfig;
 import org.alphadelta.protocol.consensus.engine.EngineInput;
+import org.alphadelta.protocol.consensus.engine.EngineStage;
 import org.alphadelta.protocol.consensus.engine.PeerIdentity;
+import org.alphadelta.protocol.consensus.engine.StageSigner;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
@@ -40,6 +39,8 @@ import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.round.Proposers;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.signer.serve.ChainFiles;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,8 +54,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class SignerOnAFailingDiskTest {
   private static final KeyPair KEY = Actors.pair(1);
-  private static final Hash GENESIS = Sha256.plain(Bytes.utf8("genesis"));
-  private static final ChainId CHAIN = new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, GENESIS);
+  private static final ChainId CHAIN = EngineStage.CHAIN;
   private static final Committee COMMITTEE = Actors.committee(1, 0);
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final HomeLayout HOME = new HomeLayout(Path.of("/home"));
@@ -95,20 +95,22 @@ class SignerOnAFailingDiskTest {
     private final Engine engine;
     private Optional<String> stopped = Optional.empty();
 
-    Incarnation(FaultyDisk disk, String proposes) throws IOException {
+    Incarnation(FaultyDisk disk, String proposes, Committee committee) throws IOException {
       this.proposes = proposes;
       log = FileConsensusLog.open(disk, LOG);
+      ValidatorKeys keys = ValidatorKeys.of(signer);
+      ChainFiles files = new ChainFiles(disk, HOME, CHAIN, keys.identity());
+      var guard = new StageSigner(EngineStage.GENESIS, EngineStage.FOUNDERS, keys, files::write);
+      guard.setRecord(files.read().orElseThrow().record());
+      guard.follow(committee);
       engine =
           new Engine(
               new EngineConfig(
                   CHAIN, any -> Timeouts.STANDARD, Proposers.ROTATING, 0, Timeouts.STANDARD, false),
-              new Engine.Storage(
-                  log,
-                  new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey())),
-                  Optional.empty()),
+              guard.storageWith(log),
               Ed25519.verifier(),
               (value, body) -> Sha256.plain(body).equals(value),
-              Optional.of(ValidatorKeys.of(signer)));
+              Optional.of(keys));
     }
 
     Incarnation run() {
@@ -146,8 +148,8 @@ class SignerOnAFailingDiskTest {
         case Effect.Marked marked -> {}
         case Effect.EvidenceFound found -> throw new AssertionError("accuses itself: " + found);
         case Effect.PeerRefused refused -> throw new AssertionError("there is no peer: " + refused);
-        case Effect.SigningRefused refused -> {}
-        case Effect.Withheld withheld -> throw new AssertionError("there is no remote signer");
+        case Effect.Withheld withheld ->
+            throw new AssertionError("its signer is sound: " + withheld);
       }
     }
 
@@ -192,13 +194,13 @@ class SignerOnAFailingDiskTest {
   }
 
   /**
-   * Runs one process on a disk that fails at some point. Returns empty if the log could not be
+   * Runs one process on a disk that fails at some point. Returns empty if its files could not be
    * opened.
    */
   private Optional<Incarnation> incarnations(FaultyDisk disk, String proposes) {
     try {
-      return Optional.of(new Incarnation(disk, proposes).run());
-    } catch (IOException e) {
+      return Optional.of(new Incarnation(disk, proposes, COMMITTEE).run());
+    } catch (IOException | DiskFailure e) {
       return Optional.empty();
     }
   }
@@ -272,7 +274,7 @@ class SignerOnAFailingDiskTest {
             .toList();
     assertThat(own).hasSize(2);
     decided = 0;
-    Incarnation restored = new Incarnation(old, "second");
+    Incarnation restored = new Incarnation(old, "second", FOUR);
     List<Effect> effects = new ArrayList<>();
     effects.addAll(restored.engine.handle(new EngineInput.StartHeight(1, FOUR, 0)));
     effects.addAll(
@@ -282,7 +284,7 @@ class SignerOnAFailingDiskTest {
     assertThat(effects.stream().filter(Effect.SafetyStop.class::isInstance).toList())
         .singleElement()
         .asString()
-        .contains("this node did not create", "restored");
+        .contains("signer-state-behind");
     assertThat(restored.signer.signatures).isZero();
     restored.staysSilent();
   }

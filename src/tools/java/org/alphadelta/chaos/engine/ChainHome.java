@@ -6,6 +6,7 @@ import java.util.List;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.storage.signing.FileConsensusLog;
 import org.alphadelta.storage.signing.FileSignState;
@@ -42,18 +43,13 @@ final class ChainHome {
     height = newest;
   }
 
-  FileSignState signState() {
-    return new FileSignState(
-        node.home().disk(), SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
-  }
-
-  /**
-   * Creates and syncs the signing state, the file that prevents double signing. Call it before
-   * creating any other file of the chain. It is safe to repeat after a crash.
-   */
-  void ensureSignState() throws IOException {
-    signState().createIfAbsent();
-    node.home().disk().syncDirectory(SimulatedHome.LAYOUT.signing());
+  /** Returns the signing state, which must be durable before any other file of the chain. */
+  SignRecord openSignState() throws IOException {
+    FaultyDisk disk = node.home().disk();
+    var file = new FileSignState(disk, SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
+    file.createIfAbsent();
+    disk.syncDirectory(SimulatedHome.LAYOUT.signing());
+    return file.load().orElseThrow();
   }
 
   FileConsensusLog openConsensusLog() throws IOException {

@@ -8,7 +8,6 @@ import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.protocol.consensus.engine.Effect;
 import org.alphadelta.protocol.consensus.engine.EngineInput;
-import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.LedgerStep;
@@ -17,7 +16,6 @@ import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.block.CertifiedBlock;
 import org.alphadelta.protocol.wire.CompactMessage;
 import org.alphadelta.protocol.wire.PeerMessage;
-import org.alphadelta.storage.signing.FileSignState;
 
 /**
  * One chain in a running simulated node. It loads the chain from disk, stores blocks and starts
@@ -48,16 +46,14 @@ final class SimChain {
     this.ledger = new SimLedger(world.genesis.origin(name), alpha.map(a -> a.ledger), world.cache);
     this.sync = new SimSync(world, node, this);
 
-    home.ensureSignState();
+    SignRecord state = home.openSignState();
     replayStoredBlocks();
-    FileSignState signState = home.signState();
-    Optional<OwnMessage> lastSigned = signState.load().flatMap(SignRecord::last);
     this.voter =
         node.isMember()
-            ? Optional.of(new SimVoter(world, node, this, home.openConsensusLog(), signState))
+            ? Optional.of(new SimVoter(world, node, this, home.openConsensusLog(), state))
             : Optional.empty();
     home.recordHeight(head().height());
-    world.record(new Event.ChainOpened(node.name(), name, head().height(), lastSigned));
+    world.record(new Event.ChainOpened(node.name(), name, head().height(), state.last()));
     // After a restart, a proposer does not wait: the others' timers are already running.
     advancedAtMillis =
         world.time.now() - (head().height() > 0 ? world.emptyBlockWaitMillis(name) : 0);
@@ -148,7 +144,6 @@ final class SimChain {
 
   void tick() {
     sync.tick();
-
     voter.ifPresent(SimVoter::validatePostponed);
   }
 

@@ -66,8 +66,7 @@ final class SimFaults implements Machines {
       this.rule = rule;
       this.draws = draws;
       this.node = world.node(rule.node().orElseThrow());
-      this.home =
-          fault.has(Trait.ON_SIGNER) ? node.remoteSigner().orElseThrow().home() : node.home();
+      this.home = fault.has(Trait.ON_SIGNER) ? node.guard().home() : node.home();
     }
 
     /** Strikes as soon as the node runs. */
@@ -149,7 +148,7 @@ final class SimFaults implements Machines {
       home.blockStart(rule.id());
       recordFired(cause == Event.StopCause.KILLED ? "kills the process" : "cuts the power");
       if (fault.has(Trait.ON_SIGNER)) {
-        world.time.schedule(0, () -> node.remoteSigner().orElseThrow().crash(cause));
+        world.time.schedule(0, () -> node.guard().crash(cause));
       } else {
         node.process().queueKillAction(() -> node.crashAndRestart(cause, rule.does()));
       }

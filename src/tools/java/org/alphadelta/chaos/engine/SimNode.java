@@ -16,7 +16,9 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Draws;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.Signer;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.protocol.wire.PeerMessage;
 
 /**
@@ -36,8 +38,7 @@ final class SimNode {
   private final SimProcess process;
   private final SimulatedHome home;
   private final WallClock clock;
-
-  private final Optional<SimSigner> remoteSigner;
+  private final SimSigner guard;
   private final Map<ChainName, ChainHome> homes = new EnumMap<>(ChainName.class);
   private final Map<ChainName, SimChain> open = new EnumMap<>(ChainName.class);
   private final SortedMap<String, Links.End> connections = new TreeMap<>();
@@ -58,10 +59,7 @@ final class SimNode {
         homes.put(chain, new ChainHome(this, chain, world.genesis.origin(chain).chain()));
       }
     }
-    this.remoteSigner =
-        world.scenario.network().hasSigner(identity.name())
-            ? Optional.of(new SimSigner(world, this))
-            : Optional.empty();
+    this.guard = new SimSigner(world, this);
   }
 
   String name() {
@@ -101,8 +99,8 @@ final class SimNode {
     return clock;
   }
 
-  Optional<SimSigner> remoteSigner() {
-    return remoteSigner;
+  SimSigner guard() {
+    return guard;
   }
 
   SimulatedHome home() {
@@ -118,10 +116,6 @@ final class SimNode {
   /** Returns a chain if the node is running it. */
   Optional<SimChain> chain(ChainName chain) {
     return Optional.ofNullable(open.get(chain));
-  }
-
-  private Collection<SimChain> chains() {
-    return open.values();
   }
 
   boolean hasAlphaOpen() {
@@ -177,11 +171,17 @@ final class SimNode {
    * damage.
    */
   void recordDiskRollback() {
-    if (remoteSigner.isPresent()) {
+    if (world.scenario.network().hasSigner(name())) {
       world.record(new Event.NodeRebuilt(name()));
     } else {
       recordDiskDamage();
     }
+  }
+
+  /** Stops for good at a proof that the state is old. A Byzantine operator would start again. */
+  void suspendSigning(Rejection proof) {
+    gone = !isByzantine();
+    throw new UnsafeState(proof.message());
   }
 
   /** Ends a process whose code cannot continue. It has crashed unless a fault explains that. */
@@ -226,12 +226,12 @@ final class SimNode {
   }
 
   void onConnected(Links.End end) {
-    chains().forEach(chain -> chain.onConnected(end));
+    open.values().forEach(chain -> chain.onConnected(end));
   }
 
   void removeConnection(Links.End end) {
     connections.remove(end.peer.name());
-    process.schedule(0, () -> chains().forEach(chain -> chain.onDisconnected(end)));
+    process.schedule(0, () -> open.values().forEach(chain -> chain.onDisconnected(end)));
   }
 
   /** Sends a message of the honest node, unless the connection has closed. */

@@ -13,9 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
@@ -24,12 +26,13 @@ import org.alphadelta.signer.serve.ChainGuard;
 import org.alphadelta.signer.serve.GuardState;
 
 /**
- * A validator's remote signer: the real {@link ChainGuard} of each chain, on a machine of its own.
- * It lets the consensus search erase a node between a signature and its arrival.
+ * A validator's signer: the real {@link ChainGuard} of each chain. It runs in the node's process
+ * and on its disk, or on a machine of its own.
  */
 final class SimSigner {
   private final World world;
   private final SimNode node;
+  private final boolean isRemote;
   private final SimulatedHome home;
   private final Map<ChainName, ChainGuard> guards = new EnumMap<>(ChainName.class);
   private final List<Connection> connections = new ArrayList<>();
@@ -37,20 +40,25 @@ final class SimSigner {
   SimSigner(World world, SimNode node) {
     this.world = world;
     this.node = node;
-    this.home = new SimulatedHome(world.draws.of(node.name()).of("signer"));
+    this.isRemote = world.scenario.network().hasSigner(node.name());
+    this.home =
+        isRemote ? new SimulatedHome(world.draws.of(node.name()).of("signer")) : node.home();
   }
 
   SimulatedHome home() {
     return home;
   }
 
-  /**
-   * Returns a link for one chain of one process. Its requests can arrive after that process has
-   * ended.
-   */
+  /** Returns a link for one chain of one process. A remote signer outlives that process. */
   SignerChannels createChannels(ChainName chain) {
-    return new SignerChannels(
-        new Link(chain)::tryConnect, () -> TimeUnit.MILLISECONDS.toNanos(world.time.now()));
+    MonotonicClock clock = () -> TimeUnit.MILLISECONDS.toNanos(world.time.now());
+    if (isRemote) {
+      return new SignerChannels(new Link(chain)::tryConnect, clock);
+    }
+    guards.remove(chain);
+    SignerChannels.Session own =
+        request -> CompletableFuture.completedFuture(answer(chain, request));
+    return new SignerChannels(() -> Optional.of(own), clock);
   }
 
   /** Ends the signer's process. It starts again as soon as no fault holds its machine down. */
@@ -61,52 +69,45 @@ final class SimSigner {
     connections.clear();
   }
 
-  private ChainGuard ensureGuard(ChainName name) {
-    ChainGuard guard = guards.get(name);
-    if (guard == null) {
-      ChainId chain = world.genesis.origin(name).chain();
-      ValidatorId validator = new ValidatorId(node.key());
-      ChainFiles files = new ChainFiles(home.disk(), SimulatedHome.LAYOUT, chain, validator);
-      if (files.read().isEmpty()) {
-        files.write(new GuardState(SignRecord.initial(chain, validator), Optional.empty()));
-      }
-      guard =
-          new ChainGuard(
-              files.read().orElseThrow(),
-              files::write,
-              new ChainGuard.Keys(node::hasKey, key -> false, new HashMap<>()),
-              world.cache,
-              this::failIfHonest);
-      guards.put(name, guard);
-      guard
-          .signingState()
-          .last()
-          .ifPresent(last -> world.record(new Event.SignerSigned(node.name(), name, last)));
+  private ChainGuard openGuard(ChainName name) {
+    ChainId chain = world.genesis.origin(name).chain();
+    ValidatorId validator = new ValidatorId(node.key());
+    ChainFiles files = new ChainFiles(home.disk(), SimulatedHome.LAYOUT, chain, validator);
+    if (files.read().isEmpty()) {
+      files.write(new GuardState(SignRecord.initial(chain, validator), Optional.empty()));
     }
-    return guard;
+    GuardState state = files.read().orElseThrow();
+    var keys = new ChainGuard.Keys(node::hasKey, key -> false, new HashMap<>());
+    state.record().last().ifPresent(last -> recordIfRemote(name, last));
+    return isRemote
+        ? new ChainGuard(state, files::write, keys, world.cache, this::failIfHonest)
+        : ChainGuard.forOwnNode(state, files::write, keys, node::suspendSigning);
   }
 
-  /**
-   * No fault rolls this signer back, so only a Byzantine node's own behaviours can sign past it.
-   */
-  private void failIfHonest(Rejection proof) {
+  private void recordIfRemote(ChainName chain, OwnMessage signed) {
+    if (isRemote) {
+      world.record(new Event.SignerSigned(node.name(), chain, signed));
+    }
+  }
+
+  /** No fault rolls a remote signer back, and a local refusal would hide a bug of the engine. */
+  private void failIfHonest(Rejection refusal) {
     if (!node.isByzantine()) {
-      throw new IllegalStateException(proof.message());
+      throw new IllegalStateException(refusal.message());
     }
   }
 
   private SignerMessage answer(ChainName chain, SignerMessage request) {
+    ChainGuard guard = guards.computeIfAbsent(chain, this::openGuard);
     if (!(request instanceof SignerMessage.SignConsensus asked)) {
-      return ensureGuard(chain).syncCommitteeAndReturnState((SignerMessage.Recall) request);
+      return guard.syncCommitteeAndReturnState((SignerMessage.Recall) request);
     }
-
-    SignerMessage answer = ensureGuard(chain).sign(asked, node.signer());
+    SignerMessage answer = guard.sign(asked, node.signer());
     if (answer instanceof SignerMessage.Signed signed) {
-      world.record(
-          new Event.SignerSigned(
-              node.name(), chain, asked.request().toSignedMessage(signed.signature())));
+      recordIfRemote(chain, asked.request().toSignedMessage(signed.signature()));
+    } else if (!isRemote) {
+      failIfHonest(((SignerMessage.Refused) answer).rejection());
     }
-
     return answer;
   }
 

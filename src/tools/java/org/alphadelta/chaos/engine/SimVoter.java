@@ -22,6 +22,7 @@ import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.round.Proposers;
 import org.alphadelta.protocol.consensus.round.Timeout;
 import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.protocol.ledger.BlockStore;
@@ -44,11 +45,23 @@ final class SimVoter {
     }
   }
 
+  private record Stub(SignRecord state) implements SignState {
+    @Override
+    public Optional<SignRecord> load() {
+      return Optional.of(state.toRemoteSignerStub());
+    }
+
+    @Override
+    public void store(SignRecord stub) {
+      throw new IllegalStateException("no validator leaves a chain here");
+    }
+  }
+
   private final World world;
   private final SimNode node;
   private final SimChain chain;
   private final Engine engine;
-  private final Optional<ChainChannel> signer;
+  private final ChainChannel signer;
 
   /** The running timers, each with the time at which it is due. */
   private final Map<Timeout, Long> timers = new LinkedHashMap<>();
@@ -56,19 +69,15 @@ final class SimVoter {
   private Optional<Effect.BuildBlock> gathering = Optional.empty();
   private boolean pollsSigner;
 
-  SimVoter(World world, SimNode node, SimChain chain, ConsensusLog log, SignState signState) {
+  SimVoter(World world, SimNode node, SimChain chain, ConsensusLog log, SignRecord state) {
     this.world = world;
     this.node = node;
     this.chain = chain;
     this.signer =
-        node.remoteSigner()
-            .map(
-                remote ->
-                    remote
-                        .createChannels(chain.name())
-                        .open(chain.head().origin(), new OpenStore(chain.ledger().store())));
-    Runnable answered = node.process().toCallback(() -> handle(new EngineInput.AskSigner()));
-    signer.ifPresent(channel -> channel.setReplyListener(answered));
+        node.guard()
+            .createChannels(chain.name())
+            .open(chain.head().origin(), new OpenStore(chain.ledger().store()));
+    signer.setReplyListener(node.process().toCallback(() -> handle(new EngineInput.AskSigner())));
     this.engine =
         world.engines.create(
             new EngineConfig(
@@ -78,7 +87,7 @@ final class SimVoter {
                 0,
                 Timeouts.STANDARD,
                 false),
-            new Engine.Storage(log, signState, signer.map(channel -> channel)),
+            new Engine.Storage(log, new Stub(state), Optional.of(signer)),
             world.cache,
             world.cache::isBodyOf,
             Optional.of(ValidatorKeys.of(node.signer())));
@@ -159,7 +168,7 @@ final class SimVoter {
                           new BlockExecutor.Candidate(e.height(), e.value(), e.body(), e.fresh())));
       case Effect.Decided e -> {
         timers.clear();
-        signer.ifPresent(channel -> channel.cacheCommitCertificate(e.certificate()));
+        signer.cacheCommitCertificate(e.certificate());
         chain.onDecided(e);
       }
       case Effect.Marked e -> throw new IllegalStateException("no validator leaves a chain here");

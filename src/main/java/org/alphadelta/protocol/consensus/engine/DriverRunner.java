@@ -2,6 +2,7 @@ package org.alphadelta.protocol.consensus.engine;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,13 +45,10 @@ final class DriverRunner {
   private final EngineConfig config;
   private final ConsensusLog log;
   private final Optional<ChainSigning> signer;
-
   private final SilentMembers silent;
   private final List<Effect> effects = new ArrayList<>();
-  private Consumer<Effect.Broadcast> outlet = effects::add;
-
+  private Consumer<Effect.Broadcast> outlet = this::addBeforeDecision;
   private boolean unsynced;
-
   private boolean unsyncedBody;
   private long bytesSinceCheckpoint;
 
@@ -68,7 +66,6 @@ final class DriverRunner {
     this.silent = silent;
     this.config = config;
     this.log = storage.log();
-
     this.signer = signer;
   }
 
@@ -322,8 +319,14 @@ final class DriverRunner {
     if (!leaving) {
       outlet.accept(send);
     } else {
-      effects.add(send);
+      addBeforeDecision(send);
     }
+  }
+
+  /** The signer answers at the end of an input, which may have decided the height already. */
+  private void addBeforeDecision(Effect.Broadcast send) {
+    int decision = Iterables.indexOf(effects, Effect.Decided.class::isInstance);
+    effects.add(decision < 0 ? effects.size() : decision, send);
   }
 
   /**

@@ -67,7 +67,7 @@ public sealed interface Effect {
   /** Reports that a peer sent a message that no honest node sends. */
   record PeerRefused(PeerIdentity peer, Rejection reason) implements Effect {}
 
-  /** The remote signer has sent something that peers would refuse. The engine ignores it. */
+  /** The signer has sent something that peers would refuse. The engine ignores it. */
   record Withheld(Rejection reason) implements Effect {}
 
   /**

@@ -1,6 +1,7 @@
 package org.alphadelta.protocol.consensus.engine;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -8,6 +9,7 @@ import java.util.function.Consumer;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.SignatureVerifier;
+import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
@@ -119,18 +121,26 @@ public final class Engine {
       return runner.syncAndCollectEffects();
     } catch (SafetyViolation e) {
       return enterSafetyStop(e.reason(), Optional.empty());
+    } catch (UnsafeState e) { // this and the next come from a signer that runs on this thread
+      return enterSafetyStop(String.valueOf(e.getMessage()), Optional.empty());
+    } catch (UncheckedIOException e) {
+      return stopAtStorageFailure(new IOException(e.getMessage(), e));
     } catch (IOException e) {
-      return enterSafetyStop(
-          "cannot read or write the consensus log or the signing state; check the disk: "
-              + e.getMessage(),
-          Optional.of(e));
+      return stopAtStorageFailure(e);
     }
+  }
+
+  private List<Effect> stopAtStorageFailure(IOException failure) {
+    return enterSafetyStop(
+        "cannot read or write the consensus log or the signing state; check the disk: "
+            + failure.getMessage(),
+        Optional.of(failure));
   }
 
   /**
    * Lets the engine pass a message that it has signed to {@code sender} as soon as it is durable,
    * instead of returning it. One input can cause several signatures, and a proposal need not wait
-   * for the syncs of its prevote. {@code sender} must give the engine no input.
+   * for the sync of its prevote. {@code sender} must give the engine no input.
    */
   public void setOwnMessageSender(Consumer<Effect.Broadcast> sender) {
     runner.setOwnMessageSender(sender);

@@ -15,8 +15,8 @@ import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteType;
 
 /**
- * What a remote signer keeps of its newest height, so that a node without any files can continue
- * there (consensus rule 31). A node with local keys has all of this in its write-ahead log.
+ * What a signer keeps of its newest height, so that a node without any files can continue there
+ * (consensus rule 24).
  *
  * @param messages the validator's signed messages, in signing order
  * @param lock the polka of its last precommit for a block

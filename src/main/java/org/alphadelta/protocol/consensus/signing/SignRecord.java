@@ -36,7 +36,7 @@ import org.alphadelta.protocol.consensus.message.SigningStep;
  * @param last the last signed message; absent before the first signature and after the operator
  *     raised the watermark.
  * @param ordinal the number of messages signed at the watermark's height, used to detect that the
- *     write-ahead log lacks exactly the last message
+ *     write-ahead log and the memory together lack one
  * @param lastHeight the last signable height, if the validator has left the chain
  * @param memory empty in a stub, and in the state of a home that 0.5.0 or earlier has written
  */
@@ -50,7 +50,7 @@ public record SignRecord(
     @Field(value = 6, name = "last_height_plus_one") Optional<Long> lastHeight,
     @Field(7) HeightMemory memory)
     implements Canonical {
-  /** The size limit in bytes. Only the record of a remote signer comes near it. */
+  /** The size limit in bytes. */
   public static final int MAX_BYTES = HeightMemory.MAX_BYTES + 4 * Codec.SMALL_BYTES;
 
   private static final FieldType<Optional<Long>> MARK =

@@ -6,8 +6,8 @@ import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.Position;
 
 /**
- * The connection of one chain to a remote signer. No call waits for the signer, which handles the
- * requests in order. Every request may safely be repeated.
+ * The connection of one chain to its signer, which handles the requests in order. No call waits for
+ * a signer in another process. Every request may safely be repeated.
  */
 public interface SignerChannel {
 

@@ -1,6 +1,6 @@
 /**
- * Double-signing protection: the durable signing state, and the only class that signs consensus
- * messages.
+ * Double-signing protection: the durable signing state, and the engine's requests to the signer
+ * that owns it.
  *
  * <p>Read {@link org.alphadelta.protocol.consensus.signing.SignRecord} first.
  */

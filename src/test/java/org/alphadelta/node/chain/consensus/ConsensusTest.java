@@ -42,6 +42,7 @@ import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.protocol.consensus.engine.Engine;
 import org.alphadelta.protocol.consensus.engine.EngineConfig;
+import org.alphadelta.protocol.consensus.engine.StageSigner;
 import org.alphadelta.protocol.consensus.message.BlockProposal;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.SignedProposal;
@@ -64,13 +65,12 @@ import org.alphadelta.protocol.wire.PeerMessage.Recognition.Verdict;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileConsensusLog;
-import org.alphadelta.storage.signing.FileSignState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the consensus actor of validator 1 of four, with a real engine, log and signing state. */
+/** Tests the consensus actor of validator 1 of four, with a real engine, log and guard. */
 class ConsensusTest extends ActorSystemTest {
   private static final Committee FOUR = Actors.committee(4, 0);
   private static final GenesisPair PAIR = Pairs.testnet(FOUR, 1000);
@@ -79,6 +79,7 @@ class ConsensusTest extends ActorSystemTest {
   private final ProcessorDemand demand = new ProcessorDemand(() -> 0);
   private final NodeMetrics metrics = new NodeMetrics();
   private boolean hasSiblings;
+  private StageSigner signer;
   private TestProbe<ChainLedger.Command> ledger;
   private TestProbe<Mempool.Command> mempool;
   private TestProbe<Consensus.Notification> pair;
@@ -97,8 +98,8 @@ class ConsensusTest extends ActorSystemTest {
     FileDisk disk = new FileDisk();
     HomeLayout layout = new HomeLayout(folder);
     KeyPair self = Actors.pair(1);
-    FileSignState signState = Pairs.signState(folder, PAIR.id().chain(ChainKind.ALPHA));
-    signState.createIfAbsent();
+    ValidatorKeys keys = ValidatorKeys.of(self);
+    signer = new StageSigner(PAIR.alpha().header(), FOUR, keys, state -> {});
     Engine engine =
         new Engine(
             new EngineConfig(
@@ -108,13 +109,11 @@ class ConsensusTest extends ActorSystemTest {
                 0,
                 timeouts,
                 hasSiblings),
-            new Engine.Storage(
-                FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA)),
-                signState,
-                Optional.empty()),
+            signer.storageWith(
+                FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA))),
             TestChains.VERIFIER,
             held,
-            Optional.of(ValidatorKeys.of(self)));
+            Optional.of(keys));
     var setup =
         new Consensus.Setup(
             engine,
@@ -123,7 +122,7 @@ class ConsensusTest extends ActorSystemTest {
             new Consensus.Bodies(held, new CompactSender(), metrics.chains()),
             new SignatureTally(metrics.chains(), engine.chain(), self.publicKey()::equals),
             new RoundTimer(metrics.chains(), ChainKind.ALPHA, MonotonicClock.system()),
-            signState::close);
+            signer::close);
     consensus = actors.kit.spawn(Consensus.create(demand, () -> setup, pair.getRef()));
   }
 
@@ -315,6 +314,7 @@ class ConsensusTest extends ActorSystemTest {
     NoPeers.recognize(peer.connection, Verdict.MEMBER);
     Block stale = SampleBlocks.block(1, Actors.v(1), SampleBlocks.transfers(1));
     Block fresh = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
+    signer.follow(Actors.committee(1, 0));
     consensus.tell(new Consensus.Start(1, Actors.committee(1, 0)));
     mempool
         .expectMessageClass(Mempool.Gather.class)
@@ -345,6 +345,7 @@ class ConsensusTest extends ActorSystemTest {
   private void propose() {
     Block block = Pairs.chains(PAIR).alphaBlocks.getFirst().block();
 
+    signer.follow(Actors.committee(1, 0));
     consensus.tell(new Consensus.Start(1, Actors.committee(1, 0)));
     mempool
         .expectMessageClass(Mempool.Gather.class)

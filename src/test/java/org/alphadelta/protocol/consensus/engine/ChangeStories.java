@@ -91,7 +91,7 @@ class ChangeStories {
   void aSignatureOfTheNewKeyFromElsewhereStopsTheValidator() {
     startChanged(rotating())
         .hearsVotes(PRECOMMIT, 7, Optional.empty(), NEW)
-        .stops("did not create");
+        .stops("signer-state-behind");
   }
 
   @Test

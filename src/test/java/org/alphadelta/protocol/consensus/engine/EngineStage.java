@@ -3,6 +3,7 @@ package org.alphadelta.protocol.consensus.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,10 +15,10 @@ import org.alphadelta.core.Sha256;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.Signer;
-import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
+import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
@@ -37,12 +38,25 @@ import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
 
 /**
- * The fixture for engine stories. It runs one engine on a fake log and signing state, which record
- * the order of calls and can simulate power loss and disk failure. Signatures are cheap hashes.
+ * The fixture for engine stories. It runs one engine on a fake log and a {@link StageSigner}, which
+ * record the order of calls and can simulate power loss and disk failure. Signatures are cheap
+ * hashes.
  */
 public final class EngineStage {
-  public static final ChainId CHAIN =
-      new ChainId(NetworkId.DEVNET, 0, ChainKind.ALPHA, Sha256.plain(Bytes.utf8("genesis")));
+  public static final Committee FOUNDERS =
+      Committee.of(List.of(new Member(KeeperTraces.key("founder"), Role.GOVERNOR)));
+  public static final GenesisHeader GENESIS =
+      new GenesisHeader(
+          NetworkId.DEVNET,
+          0,
+          ChainKind.ALPHA,
+          Optional.empty(),
+          Sha256.tagged("parameters"),
+          FOUNDERS.hash(),
+          Sha256.tagged("state"),
+          0,
+          Optional.empty());
+  public static final ChainId CHAIN = GENESIS.chain();
   public static final SignatureVerifier VERIFIER =
       (key, message, signature) -> sign(key, message).equals(signature);
   public static final Bytes BODY_A = Bytes.utf8("body a");
@@ -57,15 +71,17 @@ public final class EngineStage {
   public final List<LogEntry> buffered = new ArrayList<>();
   final List<PublicKey> verified = new ArrayList<>();
   final ValidatorKeys held;
+  final StageSigner own;
   private final Timeouts timeouts;
   private final long quickBlocks;
   private long logHeight;
   private long height = 1;
-  private Optional<SignRecord> record;
+  private boolean hasState = true;
   private Optional<SignerChannel> remote = Optional.empty();
   private Engine engine;
   private List<Effect> effects = List.of();
   private boolean failing;
+  private boolean failingState;
   private boolean hasSiblings;
   private int durableAtSignature;
 
@@ -94,8 +110,8 @@ public final class EngineStage {
     this.keys = new ArrayList<>(committee.keys());
     keys.add(KeeperTraces.key("stranger"));
 
-    this.record = Optional.of(SignRecord.initial(CHAIN, new ValidatorId(keys.get(self))));
     this.held = ValidatorKeys.of(signer(keys.get(self)));
+    this.own = new StageSigner(GENESIS, FOUNDERS, held, state -> onStore());
     this.engine = engine();
   }
 
@@ -110,7 +126,7 @@ public final class EngineStage {
             hasSiblings);
     return new Engine(
         config,
-        new Engine.Storage(new Log(), new State(), remote),
+        new Engine.Storage(new Log(), new State(), Optional.of(remote.orElse(own))),
         (key, message, signature) -> verified.add(key) && VERIFIER.verify(key, message, signature),
         (value, body) -> Sha256.plain(body).equals(value),
         Optional.of(held));
@@ -121,7 +137,7 @@ public final class EngineStage {
     return restart();
   }
 
-  /** Restarts the validator with its key at this signer, or at none. */
+  /** Restarts the validator with its key at this signer, or at its own. */
   EngineStage signingWith(Optional<SignerChannel> signer) {
     remote = signer;
     return restart();
@@ -157,6 +173,9 @@ public final class EngineStage {
   }
 
   public EngineStage on(EngineInput input) {
+    if (input instanceof EngineInput.StartHeight start) {
+      own.follow(start.committee());
+    }
     effects = engine.handle(input);
     return this;
   }
@@ -291,17 +310,24 @@ public final class EngineStage {
   }
 
   public SignRecord record() {
-    return record.orElseThrow();
+    return own.record();
   }
 
   public EngineStage withRecord(Optional<SignRecord> other) {
-    record = other;
+    hasState = other.isPresent();
+    other.ifPresent(own::setRecord);
     return this;
   }
 
   /** Makes every later call to the log and the signing state fail. */
   public EngineStage failingDisk() {
     failing = true;
+    return this;
+  }
+
+  /** Makes every later write of the signing state fail. */
+  public EngineStage failingSigningState() {
+    failingState = true;
     return this;
   }
 
@@ -374,20 +400,34 @@ public final class EngineStage {
     }
   }
 
+  /** The home of a remote signer's node has a file for the stub. Any other shows its signer's. */
   private final class State implements SignState {
     @Override
     public Optional<SignRecord> load() throws IOException {
       check();
-      return record;
+      if (!hasState) {
+        return Optional.empty();
+      }
+      return remote.isPresent() ? Optional.of(record()) : own.load();
     }
 
     @Override
-    public void store(SignRecord next) throws IOException {
-      check();
-      order.add("store");
-      durableAtSignature = durable.size();
-      record = Optional.of(next);
+    public void store(SignRecord stub) {
+      onStore();
+      if (remote.isPresent()) {
+        own.setRecord(stub);
+      } else {
+        own.store(stub);
+      }
     }
+  }
+
+  private void onStore() {
+    if (failing || failingState) {
+      throw new UncheckedIOException(new IOException("no space left"));
+    }
+    order.add("store");
+    durableAtSignature = durable.size();
   }
 
   private void check() throws IOException {

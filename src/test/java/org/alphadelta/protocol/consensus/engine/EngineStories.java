@@ -44,21 +44,32 @@ public class EngineStories {
   }
 
   @Test
-  void rule19_aDurableProposalDoesNotWaitForTheSyncsOfItsPrevote() {
+  void rule19_aDurableProposalDoesNotWaitForTheSyncOfItsPrevote() {
     EngineStage stage = new EngineStage(4, 0).ready().sendingAtOnce();
     stage.on(new EngineInput.ValueBuilt(1, 0, A, EngineStage.BODY_A));
     assertThat(stage.order)
         .filteredOn(call -> !call.startsWith("append"))
-        .containsExactly("sync", "store", "send", "sync", "store", "send");
+        .containsExactly("sync", "store", "send", "store", "send");
     assertThat(stage.broadcasts()).isEmpty();
   }
 
   @Test
-  void rule25_nothingLeavesBeforeAPeersMessageIsCheckedToItsEnd() {
+  void rule25_nothingIsSignedBeforeAPeersMessageIsCheckedToItsEnd() {
     EngineStage stage =
-        new EngineStage(4, 3).ready().hearsProposal(0, EngineStage.BODY_A).sendingAtOnce();
-    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1);
-    assertThat(stage.order).contains("store").doesNotContain("send");
+        new EngineStage(4, 3)
+            .ready()
+            .hearsProposal(0, EngineStage.BODY_A)
+            .elapses(TimeoutKind.REPAIR, 0)
+            .sendingAtOnce();
+    stage.answers(
+        1,
+        0,
+        List.of(
+            stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 0),
+            stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 1),
+            stage.vote(VoteType.PRECOMMIT, 1, 0, NIL, 3)));
+    stage.stops("signer-state-behind");
+    assertThat(stage.order).doesNotContain("store", "send");
   }
 
   @Test

@@ -137,11 +137,13 @@ class LongHeightTest {
   }
 
   @Test
-  void aLogThatLacksTwoMessagesAfterACheckpointStopsTheNode() {
+  void theMessagesThatALogLacksAfterACheckpointComeBackFromTheSigner() {
     IntStream.range(0, 8).forEach(this::fail);
     int checkpoint = stage.durable.size();
     fail(8);
-    stage.logCutTo(checkpoint).powerLoss().start(1).stops("disagree");
+    assertThat(stage.logCutTo(checkpoint).powerLoss().start(1).votesSaid())
+        .extracting(vote -> vote.round() + " " + vote.type())
+        .endsWith("8 " + PREVOTE, "8 " + PRECOMMIT);
   }
 
   @Test

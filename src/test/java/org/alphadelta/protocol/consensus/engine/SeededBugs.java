@@ -7,8 +7,9 @@ import org.alphadelta.protocol.consensus.round.DriverStep;
 import org.alphadelta.protocol.consensus.round.Multiplexer;
 import org.alphadelta.protocol.consensus.round.RoundState;
 import org.alphadelta.protocol.consensus.round.VoteKeeper;
-import org.alphadelta.protocol.consensus.signing.MessageSigner;
+import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.signer.serve.ChainGuard;
 
 /**
  * Known bugs of Tendermint implementations, each as a source edit that introduces it into our code.
@@ -53,9 +54,8 @@ public enum SeededBugs {
       "L23",
       "a fresh proposal is prevoted against the lock",
       edit(
-          RoundState.class,
-          "prevote(in.value(), locked.isEmpty());",
-          "prevote(in.value(), true);")),
+          RoundState.class, "prevote(in.value(), locked.isEmpty());", "prevote(in.value(), true);"),
+      edit(ChainSigning.class, "toNilIfLocked(wanted)", "wanted")),
   ANY_POLKA_UNLOCKS(
       "6, L29",
       "a polka of any round unlocks",
@@ -181,32 +181,40 @@ public enum SeededBugs {
   POLKA_AFTER_PRECOMMIT(
       "19",
       "a value precommit is signed before its polka is durable",
-      edit(
-          DriverRunner.class,
-          "syncLogBeforeSigning(isLockingVote(o));",
-          "syncLogBeforeSigning(false);")),
+      SourceEdit.edit(
+          "signer.serve.CommitteeEpoch",
+          "memory.withLock(requirePolka(request, at.round()))",
+          "memory")),
   PROPOSER_WITHOUT_TIMER(
       "5",
       "the proposer of an old value has no propose timer, and its polka may be lost",
       edit(DriverRunner.class, "startReproposalTimer(height, o);", ""),
-      edit(
-          DriverRunner.class,
-          "syncLogBeforeSigning(isLockingVote(o));",
-          "syncLogBeforeSigning(false);")),
+      SourceEdit.edit(
+          "signer.serve.CommitteeEpoch",
+          "memory.withLock(requirePolka(request, at.round()))",
+          "memory")),
   SENT_BEFORE_SYNC(
-      "19", "messages leave before the log is synced", edit(DriverRunner.class, "log.sync();", "")),
+      "19",
+      "a signature leaves before its record is durable",
+      edit(
+          ChainGuard.class,
+          "new GuardState(next, lastChange)",
+          "new GuardState(record, lastChange)")),
+  LOG_NEVER_SYNCED(
+      "23",
+      "a block is signed for before it is durable",
+      edit(DriverRunner.class, "log.sync();", "")),
   SIGN_STATE_IGNORED(
       "21",
       "the sign-state is neither asked nor written",
       edit(
-          MessageSigner.class,
-          "return switch (before.checkSigning(unsigned)) {",
+          ChainGuard.class,
+          "SignRecord before = signingState();",
           """
+          SignRecord before = signingState();
           if (true) {
-            signed = true;
-            return new Outcome.Signed(request.toSignedMessage(signer.sign(unsigned.signingBytes(chain))));
-          }
-          return switch (before.checkSigning(unsigned)) {\
+            return new SignerMessage.Signed(key.sign(wanted.signingBytes(before.chain())));
+          }\
           """)),
   NO_REPLAY(
       "22",
@@ -216,11 +224,15 @@ public enum SeededBugs {
   NO_RESTORE(
       "24",
       "a message that only the sign-state holds is dropped",
-      edit(MessageSigner.class, "return last;", "return Optional.empty();")),
+      edit(ChainSigning.class, "recalled.forHeight(height)", "HeightMemory.EMPTY")),
   AHEAD_OF_LEDGER(
       "24",
       "a sign-state ahead of the ledger is signed with",
-      edit(MessageSigner.class, "if (here.watermark().height() > height) {", "if (false) {")),
+      edit(ChainSigning.class, "asked = state.get().watermark();", ""),
+      edit(
+          SignRecord.class,
+          "int order = position.compareTo(watermark);",
+          "int order = position.height() < watermark.height() ? 1 : position.compareTo(watermark);")),
   NO_EXCHANGE(
       "25",
       "a restarted validator signs at once",
@@ -228,7 +240,7 @@ public enum SeededBugs {
   FOREIGN_OWN_SIGNATURE(
       "25",
       "own signatures from elsewhere are shrugged off",
-      edit(MessageSigner.class, "if (loadRecord().contradicts(seen)) {", "if (false) {")),
+      edit(ChainGuard.class, "!record.contradicts(seen) || !isSignedByMember(seen)", "true")),
   CLOCK_AGAINST_A_LOCK(
       "26",
       "a block that others are locked on has to wait for this machine's clock",

@@ -20,6 +20,7 @@ import org.alphadelta.protocol.consensus.engine.PeerIdentity;
 import org.alphadelta.protocol.consensus.round.Timeout;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.consensus.signing.VoteGaps;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,12 +32,12 @@ public class CrashStories {
   private static final Optional<Hash> NIL = Optional.empty();
 
   @Test
-  void rule19_inputThenSyncThenSignStateThenOwnMessage() {
+  void rule19_inputThenSignStateThenOwnMessage() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0);
     stage.order.clear();
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 1, 2);
-    assertThat(stage.order).containsExactly("append input", "sync", "store", "append own");
+    assertThat(stage.order).containsExactly("append input", "store", "append own");
     assertThat(stage.votesSaid()).extracting(Vote::type).containsExactly(VoteType.PRECOMMIT);
   }
 
@@ -50,7 +51,8 @@ public class CrashStories {
     stage.hears(3, new ConsensusMessage.HeightQuery(1));
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2);
     assertThat(stage.votesSaid()).extracting(Vote::type).contains(VoteType.PRECOMMIT);
-    stage.powerLossAfterSignature().ready().doesNotStop().elapses(TimeoutKind.PRECOMMIT, 0);
+    stage.powerLossAfterSignature().ready().doesNotStop();
+    endRoundZero(stage);
     assertThat(proposals(stage))
         .extracting(p -> p.proposal().validRound())
         .contains(Optional.of(0));
@@ -61,7 +63,7 @@ public class CrashStories {
   @Test
   void aValidatorThatHasStoppedForGoodSignsNothingAndStillDecides() {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
-    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2).elapses(TimeoutKind.PRECOMMIT, 0);
+    endRoundZero(stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2));
     assertThat(proposals(stage)).hasSize(1);
     SignRecord stopped = stage.record().withLastSignableHeight(0);
     stage.withRecord(Optional.of(stopped)).restart().ready().doesNotStop();
@@ -75,12 +77,20 @@ public class CrashStories {
   @Test
   void rule5_theProposerOfAnOldValueHasATimerToo() {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
-    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2).elapses(TimeoutKind.PRECOMMIT, 0);
+    endRoundZero(stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2));
     assertThat(proposals(stage)).hasSize(1);
     assertThat(stage.effects())
         .filteredOn(Effect.Schedule.class::isInstance)
         .extracting(effect -> ((Effect.Schedule) effect).timeout())
         .contains(new Timeout(1, 1, TimeoutKind.PROPOSE));
+  }
+
+  /** Ends round 0 without a decision, for a validator 1 that has precommitted A. */
+  private static void endRoundZero(EngineStage stage) {
+    stage
+        .hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0)
+        .hearsVotes(VoteType.PRECOMMIT, 0, NIL, 3)
+        .elapses(TimeoutKind.PRECOMMIT, 0);
   }
 
   private static List<SignedProposal> proposals(EngineStage stage) {
@@ -91,10 +101,10 @@ public class CrashStories {
   }
 
   @Test
-  void rule19_thePolkaComesBackFromTheLog() {
+  void rule19_theLockComesBackWithItsPolkaAndItsBlock() {
     EngineStage stage = new EngineStage(4, 1).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 2, 3);
-    stage.powerLoss().ready().elapses(TimeoutKind.PRECOMMIT, 0);
+    endRoundZero(stage.powerLoss().ready());
     SignedProposal again = proposals(stage).getFirst();
     assertThat(again.proposal().validRound()).contains(0);
     assertThat(again.polka()).isPresent();
@@ -103,7 +113,16 @@ public class CrashStories {
   }
 
   @Test
-  void rule19_theFirstVoteOfAHeightNeedsTheSignStateOnly() {
+  void rule19_theVotesOfOthersComeBackFromTheLog() {
+    EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0).restart().ready();
+    assertThat(stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 1).votesSaid())
+        .extracting(Vote::type, Vote::value)
+        .containsExactly(tuple(VoteType.PRECOMMIT, VALUE_A));
+  }
+
+  @Test
+  void rule23_aBlockIsDurableBeforeItsPrevoteIsSigned() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage
         .hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1)
@@ -111,7 +130,9 @@ public class CrashStories {
     stage.order.clear();
     List<Vote> said = stage.start(2).hearsProposal(0, BODY_A).votesSaid();
     assertThat(said).hasSize(1);
-    assertThat(stage.order).contains("store").doesNotContain("sync");
+    assertThat(stage.order)
+        .filteredOn(call -> !call.startsWith("append"))
+        .containsExactly("sync", "store");
 
     stage.powerLoss().start(2).doesNotStop();
     List<Vote> again = new ArrayList<>(stage.answers(2, 0, List.of()).doesNotStop().votesSaid());
@@ -130,6 +151,14 @@ public class CrashStories {
   }
 
   @Test
+  void rule20_aSignatureThatCannotBeStoredIsNeverSent() {
+    EngineStage stage = new EngineStage(4, 3).ready().failingSigningState();
+    stage.elapses(TimeoutKind.PROPOSE, 0).stops("no space left");
+    assertThat(((Effect.SafetyStop) stage.effects().getFirst()).storageFailure()).isPresent();
+    assertThat(stage.on(new EngineInput.AskSigner()).effects()).isEmpty();
+  }
+
+  @Test
   void rule21_theSameStepTwiceGivesTheSameSignature() {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     ConsensusMessage first = stage.broadcasts().getFirst();
@@ -142,7 +171,7 @@ public class CrashStories {
   @Test
   void rule22_replaySaysNothing() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
-    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2).powerLoss().start(1);
+    stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2).restart().start(1);
     assertThat(stage.broadcasts()).containsExactly(new ConsensusMessage.HeightQuery(1));
     assertThat(stage.current().view().orElseThrow().step()).isEqualTo(Step.PRECOMMIT);
   }
@@ -156,7 +185,8 @@ public class CrashStories {
     SignRecord prevoted =
         SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))
             .withSigned(prevote);
-    stage.withRecord(Optional.of(prevoted)).powerLoss().start(1);
+    stage.withRecord(Optional.of(prevoted)).restart();
+    stage.logCutTo(stage.durable.size() - 1).start(1);
     assertThat(stage.votesSaid()).isEmpty();
     stage.answers(1, 0, List.of()).answers(1, 1, List.of());
     assertThat(stage.votesSaid()).extracting(Vote::type).contains(VoteType.PRECOMMIT);
@@ -182,13 +212,16 @@ public class CrashStories {
     stage.powerLoss().ready().doesNotStop();
     assertThat(stage.current().view().orElseThrow().step()).isEqualTo(Step.PRECOMMIT);
     assertThat(stage.votesSaid()).extracting(Vote::value).contains(VALUE_A);
-    stage.elapses(TimeoutKind.PRECOMMIT, 0).hearsProposal(1, BODY_B);
+    stage
+        .hearsVotes(VoteType.PRECOMMIT, 0, NIL, 0, 1)
+        .elapses(TimeoutKind.PRECOMMIT, 0)
+        .hearsProposal(1, BODY_B);
     assertThat(stage.votesSaid()).extracting(Vote::value).containsExactly(NIL);
     stage.powerLoss().start(1).doesNotStop();
   }
 
   @Test
-  void rule24_theLogNeverLacksMoreThanTheLastMessage() {
+  void rule24_aProposerGoesOnAfterAPowerLossAtEachStep() {
     EngineStage stage =
         new EngineStage(4, 0).ready().on(new EngineInput.ValueBuilt(1, 0, A, BODY_A));
     assertThat(stage.votesSaid()).extracting(Vote::type).containsExactly(VoteType.PREVOTE);
@@ -199,19 +232,28 @@ public class CrashStories {
   }
 
   @Test
-  void rule24_aGapBetweenSignStateAndLogStops() {
+  void rule24_allMessagesThatTheLogLacksComeBackWithTheLock() {
     EngineStage stage = new EngineStage(4, 3).ready().hearsProposal(0, BODY_A);
     stage.hearsVotes(VoteType.PREVOTE, 0, VALUE_A, 0, 1, 2);
-    stage.logCutTo(1).powerLoss().start(1).stops("disagree");
+    assertThat(stage.logCutTo(1).powerLoss().start(1).votesSaid())
+        .extracting(Vote::type, Vote::value)
+        .containsExactly(tuple(VoteType.PREVOTE, VALUE_A), tuple(VoteType.PRECOMMIT, VALUE_A));
+    stage.ready().hearsVotes(VoteType.PREVOTE, 1, NIL, 0, 1).hearsProposal(1, BODY_B);
+    assertThat(stage.votesSaid()).extracting(Vote::value).containsOnly(NIL);
   }
 
   @Test
-  void rule24_aSignStateAheadOfTheLedgerStops() {
-    EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
+  void rule24_aSignStateAheadOfTheLedgerSignsNothingAndStillDecides() {
+    EngineStage stage = new EngineStage(4, 3);
     SignRecord ahead =
-        SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))
+        stage
+            .record()
             .withSigned(new OwnMessage.OfVote(stage.vote(VoteType.PREVOTE, 7, 0, NIL, 3)));
-    new EngineStage(4, 3).withRecord(Optional.of(ahead)).start(1).stops("ahead of the block store");
+    assertThat(stage.withRecord(Optional.of(ahead)).ready().hearsProposal(0, BODY_A).votesSaid())
+        .isEmpty();
+    assertThat(decisions(stage.hearsVotes(VoteType.PRECOMMIT, 0, VALUE_A, 0, 1, 2)))
+        .containsExactly(A);
+    assertThat(stage.record()).isEqualTo(ahead);
   }
 
   /** The log lacked the last message when the operator raised the watermark. */
@@ -269,7 +311,7 @@ public class CrashStories {
     EngineStage stage = resumed(1);
     stage
         .on(new EngineInput.SeeOwn(stage.vote(VoteType.PRECOMMIT, 2, 0, VALUE_A, 1)))
-        .stops("did not create");
+        .stops("signer-state-behind");
   }
 
   @Test
@@ -294,7 +336,7 @@ public class CrashStories {
             Optional.of(SignRecord.initial(EngineStage.CHAIN, new ValidatorId(stage.keys.get(3)))))
         .restart()
         .start(1)
-        .stops("disagree");
+        .stops("signer-state-behind");
   }
 
   @Test
@@ -365,7 +407,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).start(1);
     stage
         .answers(1, 0, List.of(stage.vote(VoteType.PREVOTE, 1, 2, VALUE_A, 3)))
-        .stops("did not create");
+        .stops("signer-state-behind");
   }
 
   @Test
@@ -382,7 +424,7 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).start(1);
     stage
         .on(new EngineInput.SeeOwn(stage.vote(VoteType.PRECOMMIT, 9, 0, VALUE_A, 3)))
-        .stops("did not create");
+        .stops("signer-state-behind");
     assertThat(stage.start(10).effects()).isEmpty();
   }
 
@@ -409,7 +451,23 @@ public class CrashStories {
     EngineStage stage = new EngineStage(4, 3).ready().elapses(TimeoutKind.PROPOSE, 0);
     stage
         .hears(1, new ConsensusMessage.VoteMessage(stage.vote(VoteType.PREVOTE, 1, 0, VALUE_A, 3)))
-        .stops("did not create");
+        .stops("signer-state-behind");
+  }
+
+  /**
+   * The journal must not say that the validator has missed heights at which a copy may have voted.
+   */
+  @Test
+  void rule25_aProofOfAnOldStateWithdrawsTheHeightsWithoutAVote() {
+    EngineStage stage = new EngineStage(4, 3).start(5);
+    VoteGaps gaps = stage.current().voteGaps().orElseThrow();
+    gaps.onHeightFinished(4);
+    assertThat(gaps.poll()).contains(new VoteGaps.Gap(1, 4, false));
+    stage
+        .on(new EngineInput.SeeOwn(stage.vote(VoteType.PRECOMMIT, 3, 0, VALUE_A, 3)))
+        .stops("signer-state-behind");
+    assertThat(gaps.poll()).contains(new VoteGaps.Gap(1, 0, true));
+    assertThat(gaps.poll()).isEmpty();
   }
 
   @Test
@@ -423,6 +481,6 @@ public class CrashStories {
     SignRecord old = stage.record();
     stage.hearsVotes(VoteType.PREVOTE, 0, NIL, 0, 1, 2);
     assertThat(stage.votesSaid()).extracting(Vote::type).contains(VoteType.PRECOMMIT);
-    stage.withRecord(Optional.of(old)).restart().start(1).stops("disagree");
+    stage.withRecord(Optional.of(old)).restart().start(1).stops("signer-state-behind");
   }
 }

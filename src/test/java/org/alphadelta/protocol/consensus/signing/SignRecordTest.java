@@ -183,12 +183,6 @@ class SignRecordTest {
     assertThat(raised().isWatermarkRaisedWithinHeight(8)).isFalse();
     assertThat(PREVOTED.isWatermarkRaisedWithinHeight(5)).isFalse();
     assertThat(FRESH.covering(7).isWatermarkRaisedWithinHeight(7)).isFalse();
-    assertThat(
-            FRESH
-                .withRaisedWatermark(new Position(7, 0, SigningStep.NONE))
-                .isRaisedToStartOfHeight())
-        .isTrue();
-    assertThat(List.of(FRESH, raised())).noneMatch(SignRecord::isRaisedToStartOfHeight);
   }
 
   @Test
