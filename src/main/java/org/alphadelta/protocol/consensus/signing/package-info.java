@@ -1,6 +1,8 @@
 /**
- * Double-signing protection. Read {@link org.alphadelta.protocol.consensus.signing.SignRecord}, the
- * signer's rule, and then {@code ChainSigning}, the engine's side.
+ * Double-signing protection: the durable signing state, and the engine's requests to the signer
+ * that owns it.
+ *
+ * <p>Read {@link org.alphadelta.protocol.consensus.signing.SignRecord} first.
  */
 @NullMarked
 package org.alphadelta.protocol.consensus.signing;
