@@ -76,7 +76,7 @@ final class EtcdWatch {
         .filter(why -> ConditionCode.ofSigner(why.code()).isPresent())
         .ifPresent(problems::add);
     if (store.isSlow()) {
-      problems.add(SignerRejections.etcdSlow());
+      problems.add(SignerRejections.etcdSlow(SharedStateStore.SLOW));
     }
     Register.Members last = members;
     if (store.isFull()) {

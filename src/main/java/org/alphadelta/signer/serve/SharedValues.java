@@ -90,7 +90,7 @@ final class SharedValues {
           && now.attestations().containsAll(before.attestations())
           && before.signed().stream()
               .filter(Permission::isAnyYes)
-              .allMatch(yes -> ApprovalRules.find(now.signed(), yes.id()).isPresent());
+              .allMatch(yes -> now.signed().stream().anyMatch(one -> one.id().equals(yes.id())));
     }
 
     /** Gives a draft all that {@link #succeeds} demands, and this state's keys and chains. */

@@ -2,6 +2,7 @@ package org.alphadelta.signer.serve;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.time.Duration;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -126,10 +127,6 @@ final class SignerRejections {
         SignerMessage.Refused.BUSY, "The remote signer has too many requests. Try again later.");
   }
 
-  static Rejection busy(StateStore.Busy why) {
-    return Rejection.of(SignerMessage.Refused.BUSY, why.reason().message());
-  }
-
   static Rejection commandTooLate() {
     return Rejection.of(
         SignerMessage.Refused.BUSY, "The signer could not begin the command in time. Try again.");
@@ -196,10 +193,10 @@ final class SignerRejections {
             "etcd uses %s of its %s MiB.", members.usedBytes() >> 20, members.quotaBytes() >> 20));
   }
 
-  static Rejection etcdSlow() {
+  static Rejection etcdSlow(Duration limit) {
     return Rejection.of(
         ConditionCode.ETCD_SLOW.label(),
-        "etcd answers after more than " + SharedStateStore.SLOW.toMillis() + " ms.");
+        "etcd answers after more than " + limit.toMillis() + " ms.");
   }
 
   static Rejection etcdMemberLost(Register.Members members) {

@@ -309,7 +309,7 @@ public final class SigningService implements AutoCloseable {
       doubts.forEach(this::decideAndCommit);
       return decideAndCommit(rule);
     } catch (StateStore.Busy busy) {
-      return SignerMessage.Refused.of(SignerRejections.busy(busy));
+      return new SignerMessage.Refused(SignerMessage.Refused.BUSY, busy.reason().message());
     } catch (SignerRefused byToken) {
       return SignerMessage.Refused.of(byToken.rejection());
     }

@@ -83,7 +83,7 @@ public final class StateMaintenance {
               next -> {
                 next.history = history;
                 next.rollback = Optional.empty();
-                VoteRules.forgetRevocableVotes(next);
+                next.forgetRevocableVotes();
               });
           for (CommitteeChange last : committees) {
             state

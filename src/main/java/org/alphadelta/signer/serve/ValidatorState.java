@@ -136,7 +136,7 @@ public record ValidatorState(
 
   /** Suspends a state that has proved to be old. Its unsigned Yes must not be said to stand. */
   ValidatorState suspendedAsOld(Rejection proof) {
-    return suspended(proof).edit(VoteRules::forgetRevocableVotes);
+    return suspended(proof).edit(Draft::forgetRevocableVotes);
   }
 
   /** Returns whether one signer has taken this shared state into its own files. */
@@ -218,6 +218,12 @@ public record ValidatorState(
     final Map<Hash, Approved> approvals = new LinkedHashMap<>();
     final Map<Hash, Permission> signed = new LinkedHashMap<>();
     final Map<String, ListedSigner> signers = new LinkedHashMap<>();
+
+    /** A state that needs a recovery may be an old copy, whose votes the operator has replaced. */
+    void forgetRevocableVotes() {
+      approvals.values().removeIf(one -> !one.isUsed() && one.permission().vote().isPresent());
+      signed.values().removeIf(one -> !one.isAnyYes());
+    }
 
     private Draft(ValidatorState from) {
       keys = new LinkedHashSet<>(from.keys);

@@ -72,12 +72,6 @@ record VoteRules(StateTransaction state, ApprovalRules approvals) {
         : SignerRejections.yesPredatesSignerHistory();
   }
 
-  /** A state that needs a recovery may be an old copy, whose votes the operator has replaced. */
-  static void forgetRevocableVotes(ValidatorState.Draft state) {
-    state.approvals.values().removeIf(one -> !one.isUsed() && one.permission().vote().isPresent());
-    state.signed.values().removeIf(one -> !one.isAnyYes());
-  }
-
   Optional<SignerMessage.StandingVote> findStandingVote(ChainId chain, Hash proposal) {
     Hash yes = Permission.yesId(chain, proposal);
     // An approval of 0.4.0 names no vote. It must not stand, because no No has revoked it.
