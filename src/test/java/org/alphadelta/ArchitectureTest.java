@@ -373,7 +373,16 @@ public class ArchitectureTest {
           .resideInAnyPackage(ACTORS)
           .should()
           .dependOnClassesThat(
-              perClass(resideInAnyPackage(in("signer.client", "signer.serve", "journal.inspect"))))
+              perClass(
+                  resideInAnyPackage(
+                      in(
+                          "signer.client",
+                          "signer.serve",
+                          "signer.store",
+                          "signer.state",
+                          "signer.guard",
+                          "signer.policy",
+                          "journal.inspect"))))
           .because("only the wiring knows where keys are and who reads the journal");
 
   @ArchTest

@@ -45,16 +45,16 @@ class WallClockTest {
           Map.entry("org.alphadelta.cli.node.TokenCommand$Create", "sets that date"),
           Map.entry(
               "org.alphadelta.node.runtime.AuditWriter", "when a request arrived, for people"),
-          Map.entry("org.alphadelta.signer.serve.SignerHome", "supplies the signer's clock"),
+          Map.entry("org.alphadelta.signer.store.SignerHome", "supplies the signer's clock"),
           Map.entry(
-              "org.alphadelta.signer.serve.SignerLog", "when a decision was made, for people"),
+              "org.alphadelta.signer.store.SignerLog", "when a decision was made, for people"),
           Map.entry(
               "org.alphadelta.node.chain.blocksync.BlockFetcher",
               "comparing clocks with the peers"),
           Map.entry(
               "org.alphadelta.node.p2p.mesh.AddressBook",
               "whether an address is dated in the future"),
-          Map.entry("org.alphadelta.signer.serve.SigningPolicy", "the same at the signer"),
+          Map.entry("org.alphadelta.signer.policy.SigningPolicy", "the same at the signer"),
           Map.entry("org.alphadelta.chaos.flood.FloodSlots", "dates its address record"),
           Map.entry("org.alphadelta.chaos.nodes.Logbook", "the time of a line, as nodes log it"),
           Map.entry("org.alphadelta.chaos.nodes.EventLoop", "places journaled times in a run"),
@@ -78,9 +78,9 @@ class WallClockTest {
               "whether a command has given up"),
           Map.entry(
               "org.alphadelta.signer.client.RemoteKey", "sets that date, for the same process"),
-          Map.entry("org.alphadelta.signer.serve.NewIncarnation", "a number above forgotten ones"),
+          Map.entry("org.alphadelta.signer.store.NewIncarnation", "a number above forgotten ones"),
           Map.entry("org.alphadelta.cli.signer.UpgradeReview", "whether an approval has expired"),
-          Map.entry("org.alphadelta.signer.serve.EarlierFiles", "the same for those of 0.4.0"),
+          Map.entry("org.alphadelta.signer.store.EarlierFiles", "the same for those of 0.4.0"),
           Map.entry("org.alphadelta.node.cluster.SharedHome", "the same in a cluster"),
           Map.entry("org.alphadelta.node.cluster.Migration", "the date of a move, for people"),
           Map.entry(
@@ -123,7 +123,7 @@ class WallClockTest {
           Map.entry("org.alphadelta.node.api.http.Answer", "the Date field of an answer"),
           Map.entry("org.alphadelta.chaos.nodes.agent.InjectedFaults", "makes a node's clock jump"),
           Map.entry("org.alphadelta.app.NodeWiring", "hands the machine's clock to those above"),
-          Map.entry("org.alphadelta.signer.serve.EtcdWatch", "whether a certificate expires"),
+          Map.entry("org.alphadelta.signer.store.EtcdWatch", "whether a certificate expires"),
           Map.entry(
               "org.alphadelta.cli.swap.NodeChecks",
               "this machine's clock against other validators'"),

@@ -30,10 +30,10 @@ import org.alphadelta.operator.signer.RunningSigner;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.client.SignerLink;
 import org.alphadelta.signer.serve.HomeSigner;
-import org.alphadelta.signer.serve.HomeSigning;
 import org.alphadelta.signer.serve.NodeDialer;
-import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SigningService;
+import org.alphadelta.signer.store.HomeSigning;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.Disk;
 
 /**

@@ -7,10 +7,10 @@
  *
  * <ul>
  *   <li><b>Votes.</b> {@code protocol/consensus/signing/ChainSigning} sends each request with its
- *       evidence. {@code signer/serve/ChainGuard} follows the committee, checks the evidence and
+ *       evidence. {@code signer/guard/ChainGuard} follows the committee, checks the evidence and
  *       stores it with the signature. A node recalls its messages and its lock from there.
- *   <li><b>Transactions.</b> {@code signer/serve/SigningPolicy} parses the bytes, and says which of
- *       the operator's approvals they need ({@code signer/serve/Approvals}).
+ *   <li><b>Transactions.</b> {@code signer/policy/SigningPolicy} parses the bytes, and says which
+ *       of the operator's approvals they need ({@code signer/serve/Approvals}).
  *   <li><b>Upgrades.</b> On a remote signer, {@code signer/serve/ChainAdmission} opens new chains
  *       only for a verified upgrade certificate.
  * </ul>

@@ -39,7 +39,7 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.operator.client.AdminFile;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;

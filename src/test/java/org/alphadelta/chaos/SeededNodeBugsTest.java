@@ -265,32 +265,32 @@ class SeededNodeBugsTest {
         trial(oneFault(ALONE, "does = kill, node = v1, for = 1s"), "true-journal"::equals)),
     // The one rule of signers that share an etcd.
     SHARED_CHAIN_NOT_COMPARED(
-        "signer.serve.SharedStateStore",
+        "signer.store.SharedStateStore",
         "expected.put(name, Optional.ofNullable(known.stored().get(name)));",
         "if (!BUG) @",
         cluster("")),
     SHARED_READ_NOT_CONFIRMED(
-        "signer.serve.SharedStateStore",
+        "signer.store.SharedStateStore",
         "Optional<Map<String, Bytes>> changed =",
         "@ BUG && written.isEmpty() ? Optional.empty() :",
         cluster("")),
     SHARED_LOST_COMPARISON_IS_SUCCESS(
-        "signer.serve.SharedStateStore",
+        "signer.store.SharedStateStore",
         "adopt(changed.get());",
         "@ if (BUG) return true;",
         cluster("")),
     SHARED_UNKNOWN_OUTCOME_IS_SUCCESS(
-        "signer.serve.SharedStateStore",
+        "signer.store.SharedStateStore",
         "call(() -> register.commit(values.statePrefix(), expected, written));",
         "call(() -> { try { return register.commit(values.statePrefix(), expected, written); } catch (Register.Unavailable e) { if (BUG) return Optional.empty(); throw e; } });",
         cluster("faults = [{ does = etcd-late-writes, node = v1, during = 1, for = 10s }]")),
     SHARED_FLOOR_NOT_CHECKED(
-        "signer.serve.SharedStateStore",
+        "signer.store.SharedStateStore",
         "&& (isFloorBroken ||",
         "&& !BUG @",
         trial(CLUSTER + "operations = [{ does = lose-etcd, node = v1, snapshot = true }]")),
     SHARED_FLOOR_NOT_STORED(
-        "signer.serve.SharedStateStore",
+        "signer.store.SharedStateStore",
         "directoryLock.ifPresent(held -> floorFile.write(next, isBroken));",
         "if (!BUG) @",
         trial(

@@ -17,7 +17,7 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.cluster.ClusterSetup;
 import org.alphadelta.operator.signer.SignerCreation;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;

@@ -38,7 +38,7 @@ import org.alphadelta.operator.relaunch.Relaunch;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.GenesisParameters;
 import org.alphadelta.protocol.genesis.StopReport;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -20,7 +20,7 @@ import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.signer.serve.HomeSigner;
-import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;

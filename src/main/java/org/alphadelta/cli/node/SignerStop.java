@@ -18,7 +18,7 @@ import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.relaunch.FinalStop;
 import org.alphadelta.protocol.genesis.StopReport;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

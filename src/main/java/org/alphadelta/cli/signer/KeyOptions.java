@@ -6,7 +6,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.TokenUri;
 import org.alphadelta.operator.access.KeyLoader;
-import org.alphadelta.signer.serve.HeldKey;
+import org.alphadelta.signer.store.HeldKey;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the options that name an existing key, in a file or in a token. */

@@ -11,9 +11,9 @@ import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.signer.serve.HeldKey;
-import org.alphadelta.signer.serve.SignerHome;
-import org.alphadelta.signer.serve.SignerSettings;
+import org.alphadelta.signer.store.HeldKey;
+import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.signer.store.SignerSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

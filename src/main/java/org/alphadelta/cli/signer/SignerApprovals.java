@@ -11,9 +11,9 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.operator.access.SignerNames;
+import org.alphadelta.signer.policy.Approved;
+import org.alphadelta.signer.policy.Permission;
 import org.alphadelta.signer.serve.Approvals;
-import org.alphadelta.signer.serve.Approved;
-import org.alphadelta.signer.serve.Permission;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -2,7 +2,7 @@ package org.alphadelta.cli.signer;
 
 import java.nio.file.Path;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import picocli.CommandLine.Option;
 
 /** A picocli mixin for the {@code --home} option of a signer's commands. */

@@ -11,7 +11,7 @@ import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.node.api.json.Json.Numeric;
 import org.alphadelta.operator.access.SignerNames;
-import org.alphadelta.signer.serve.SignerLog;
+import org.alphadelta.signer.store.SignerLog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -12,8 +12,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.operator.proposal.SignerComparison;
-import org.alphadelta.signer.serve.ShownUpgrade;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.policy.ShownUpgrade;
+import org.alphadelta.signer.store.SignerHome;
 
 /**
  * Shows a signer's operator the comparison that precedes a Yes on the node, from files that the

@@ -36,7 +36,7 @@
  *   <li><b>Consensus.</b> {@code protocol/consensus/round/RoundState} is Algorithm 1 of the
  *       Tendermint paper (arXiv 1807.04938). {@code protocol/consensus/round/Driver} adds vote
  *       counting, and {@code protocol/consensus/engine/Engine} adds the write-ahead log. The
- *       signer's {@code signer/serve/ChainGuard} refuses any message that conflicts with an earlier
+ *       signer's {@code signer/guard/ChainGuard} refuses any message that conflicts with an earlier
  *       signature.
  *   <li><b>Commit.</b> {@code storage/chain/LevelBlockStore} appends the block to a segment file,
  *       and then commits it with the new state roots in one synced LevelDB batch.

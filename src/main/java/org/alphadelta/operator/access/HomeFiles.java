@@ -31,7 +31,7 @@ import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.node.home.HomePins;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.signer.serve.HomeSigner;
-import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.AtomicFile;

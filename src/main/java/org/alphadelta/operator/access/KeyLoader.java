@@ -17,9 +17,9 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.Passphrase;
 import org.alphadelta.core.crypto.TokenModule;
 import org.alphadelta.core.crypto.TokenUri;
-import org.alphadelta.signer.serve.HeldKey;
-import org.alphadelta.signer.serve.ReopeningKey;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.HeldKey;
+import org.alphadelta.signer.store.ReopeningKey;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.leveldb.NativeLibrary;
 

@@ -8,8 +8,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.protocol.genesis.GenesisPair;
-import org.alphadelta.signer.serve.GenesisCopies;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.GenesisCopies;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /** Finds the validators' names for a signer's operator, in files that the signer has verified. */

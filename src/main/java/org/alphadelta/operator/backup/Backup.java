@@ -20,7 +20,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;

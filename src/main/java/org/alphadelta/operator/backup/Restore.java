@@ -26,7 +26,7 @@ import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.runtime.PendingEvents;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
-import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.conversion.Conversion;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;

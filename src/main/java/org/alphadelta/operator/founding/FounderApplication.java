@@ -21,7 +21,7 @@ import org.alphadelta.operator.access.InputFile;
 import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.governance.Application;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.HomeLayout;
 

@@ -28,7 +28,7 @@ import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.governance.Application;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 
 /**
  * The founders of a network, each with the key that a signed application has proven. Whoever has

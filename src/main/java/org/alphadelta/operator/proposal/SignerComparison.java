@@ -8,9 +8,9 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
-import org.alphadelta.signer.serve.GenesisCopies;
-import org.alphadelta.signer.serve.ShownUpgrade;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.policy.ShownUpgrade;
+import org.alphadelta.signer.store.GenesisCopies;
+import org.alphadelta.signer.store.SignerHome;
 
 /**
  * Both sides of an upgrade, from files that a remote signer has verified.

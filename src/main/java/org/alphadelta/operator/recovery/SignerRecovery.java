@@ -37,7 +37,7 @@ import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.Progression;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.chain.HomeView;
 import org.alphadelta.storage.disk.FileDisk;

@@ -14,10 +14,10 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.operator.access.OperatorShell;
-import org.alphadelta.signer.serve.HeldKey;
 import org.alphadelta.signer.serve.NodeDialer;
-import org.alphadelta.signer.serve.SignerHome;
 import org.alphadelta.signer.serve.SigningService;
+import org.alphadelta.signer.store.HeldKey;
+import org.alphadelta.signer.store.SignerHome;
 
 /**
  * A signer at work: its keys are loaded, its directory is locked, and it dials its nodes. {@code

@@ -8,6 +8,13 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.policy.Approved;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.policy.SignerRejections;
+import org.alphadelta.signer.state.StateTransaction;
+import org.alphadelta.signer.store.RefusalLog;
+import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.signer.store.SignerLog;
 
 /**
  * The life of a permission, within one transaction.

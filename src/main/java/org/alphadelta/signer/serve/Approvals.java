@@ -10,6 +10,14 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.HomeOwner;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.signer.policy.Approved;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.state.StateTransaction;
+import org.alphadelta.signer.state.ValidatorState;
+import org.alphadelta.signer.store.FileStateStore;
+import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.signer.store.SignerLog;
 
 /**
  * The operator's side of the {@link ApprovalRules}. Each change is one transaction. The running

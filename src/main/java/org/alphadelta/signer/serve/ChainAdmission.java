@@ -22,6 +22,14 @@ import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.genesis.UpgradeVerdict;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.ChainList;
+import org.alphadelta.signer.guard.ChainGuard;
+import org.alphadelta.signer.policy.Approved;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.policy.ShownUpgrade;
+import org.alphadelta.signer.policy.SignerRejections;
+import org.alphadelta.signer.store.RefusalLog;
+import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.signer.store.SignerLog;
 import org.alphadelta.storage.genesis.CertificateStore;
 
 /**

@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.policy.SignerRejections;
 
 /**
  * Answers the {@link FileMessage}s of one connection, and holds its one unfinished file in memory.

@@ -23,6 +23,11 @@ import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.policy.SigningPolicy;
+import org.alphadelta.signer.state.StateMaintenance;
+import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.state.StateTransaction;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.signing.HomeStates;
 

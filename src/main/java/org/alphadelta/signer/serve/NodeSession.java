@@ -19,6 +19,8 @@ import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.policy.SignerRejections;
+import org.alphadelta.signer.policy.SigningPolicy;
 
 /**
  * Serves one connection to a node.

@@ -15,6 +15,11 @@ import org.alphadelta.core.log.LogCode;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.ChainList;
+import org.alphadelta.signer.guard.ChainGuard;
+import org.alphadelta.signer.guard.GuardState;
+import org.alphadelta.signer.policy.SignerRejections;
+import org.alphadelta.signer.state.StateTransaction;
+import org.alphadelta.signer.state.ValidatorState;
 import org.alphadelta.storage.signing.SigningHistory;
 
 /**

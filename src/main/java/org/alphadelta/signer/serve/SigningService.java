@@ -32,6 +32,20 @@ import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.guard.ChainGuard;
+import org.alphadelta.signer.policy.Approved;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.policy.Ruling;
+import org.alphadelta.signer.policy.SignerRejections;
+import org.alphadelta.signer.policy.SigningPolicy;
+import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.state.StateTransaction;
+import org.alphadelta.signer.state.ValidatorState;
+import org.alphadelta.signer.store.EtcdWatch;
+import org.alphadelta.signer.store.GenesisCopies;
+import org.alphadelta.signer.store.RefusalLog;
+import org.alphadelta.signer.store.SharedStateStore;
+import org.alphadelta.signer.store.SignerHome;
 
 /**
  * Answers the requests of all of a validator's nodes. Each answer is one {@link StateTransaction},
@@ -90,7 +104,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** Takes over a store. The directory supplies the settings, the log and the copies of files. */
-  SigningService(SignerHome home, StateStore store, boolean isBuiltIn) {
+  public SigningService(SignerHome home, StateStore store, boolean isBuiltIn) {
     this(
         home,
         store,
@@ -147,14 +161,14 @@ public final class SigningService implements AutoCloseable {
     return new SignerMessage.Hello(SignerMessage.VERSION, keys);
   }
 
-  SignerMessage sign(SignerMessage.Sign request) {
+  public SignerMessage sign(SignerMessage.Sign request) {
     Signer key = signers.get(request.key());
     return key == null
         ? SignerMessage.Refused.of(SignerRejections.unknownKey(request.key()))
         : answer(decision -> decision.sign(request, key));
   }
 
-  SignerMessage sign(SignerMessage.SignConsensus asked) {
+  public SignerMessage sign(SignerMessage.SignConsensus asked) {
     PublicKey author = asked.request().message().author();
     Signer key = signers.get(author);
     return key == null
@@ -162,7 +176,7 @@ public final class SigningService implements AutoCloseable {
         : askGuard(asked.chain(), guard -> guard.sign(asked, key));
   }
 
-  SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked) {
+  public SignerMessage syncCommitteeAndReturnState(SignerMessage.Recall asked) {
     return askGuard(asked.genesis().chain(), guard -> guard.syncCommitteeAndReturnState(asked));
   }
 
@@ -199,7 +213,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** A pong only informs, so its read is not confirmed, and it never waits for etcd. */
-  SignerMessage.Pong pong() {
+  public SignerMessage.Pong pong() {
     try {
       ValidatorState state = store.readValidator();
       return buildPong(Optional.of(state), state.suspension());
@@ -232,7 +246,7 @@ public final class SigningService implements AutoCloseable {
   }
 
   /** Acts on the operator's new approvals, and returns the files that a node should send. */
-  SignerMessage applyApprovalsAndListMissingFiles() {
+  public SignerMessage applyApprovalsAndListMissingFiles() {
     refusals.flushIfDue();
     return answer(Decision::applyApprovalsAndListMissingFiles);
   }

@@ -6,6 +6,11 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.policy.SignerRejections;
+import org.alphadelta.signer.state.StateTransaction;
+import org.alphadelta.signer.store.RefusalLog;
+import org.alphadelta.signer.store.SignerLog;
 
 /**
  * The validator's votes, within one transaction. On each proposal, at most one vote <i>stands</i>.
@@ -14,7 +19,7 @@ import org.alphadelta.signer.SignerMessage;
  *
  * <ul>
  *   <li>A Yes stands once it is approved. A No or an Abstain revokes it until it is signed, and the
- *       {@link SigningPolicy} refuses them afterwards.
+ *       {@code SigningPolicy} refuses them afterwards.
  *   <li>A No or an Abstain stands once it is signed, until the next vote. On a validator change it
  *       is final, as it is on the chain.
  * </ul>

@@ -1,6 +1,6 @@
 /**
  * Brings the files of every earlier release to this build's format. {@code
- * signer/serve/EarlierFiles} converts the signing state.
+ * signer/store/EarlierFiles} converts the signing state.
  *
  * <p>Read first: {@link org.alphadelta.storage.conversion.Conversion}, which has the row of steps.
  * Each {@code Step} looks at the disk to learn whether it is due, so one row serves any release,

@@ -19,7 +19,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;

@@ -64,7 +64,7 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.GenesisMessage;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.serve.HomeSigner;
-import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;

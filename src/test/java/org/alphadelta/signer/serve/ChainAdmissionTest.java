@@ -49,6 +49,8 @@ import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.CertifiedHeader;
 import org.alphadelta.signer.SignerMessage;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.store.SignerLog;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.signing.Recovery;
 import org.junit.jupiter.api.AfterEach;

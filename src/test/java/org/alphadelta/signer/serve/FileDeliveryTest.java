@@ -27,6 +27,8 @@ import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.MissedUpgrade;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.client.SignerLink;
+import org.alphadelta.signer.store.GenesisCopies;
+import org.alphadelta.signer.store.SignerLog;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;

@@ -9,14 +9,17 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.signer.guard.GuardState;
+import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.state.ValidatorState;
 
 /** A register that several signers share. A test can act between a decision and its commit. */
-final class MemoryStateStore implements StateStore {
+public final class MemoryStateStore implements StateStore {
   private final Map<ChainId, GuardState> chains = new HashMap<>();
   private ValidatorState validator = ValidatorState.unknown(new ValidatorId(FIRST));
   private Optional<Callable<?>> rival = Optional.empty();
-  boolean refusesValidatorWrites;
-  boolean losesAnswers;
+  public boolean refusesValidatorWrites;
+  public boolean losesAnswers;
 
   synchronized void beforeNextCommit(Callable<?> action) {
     rival = Optional.of(action);

@@ -21,50 +21,52 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.signer.SignerMessage;
 
 /** Requests that a node could send to its signer. */
-final class Requests {
-  static final KeyPair KEY = KeyPair.ofSeed(hash("key").bytes());
-  static final KeyPair NEXT = KeyPair.ofSeed(hash("next").bytes());
-  static final ChainId ALPHA = new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("alpha"));
-  static final ChainId DELTA = new ChainId(NetworkId.TESTNET, 0, ChainKind.DELTA, hash("delta"));
-  static final GenesisPairId TARGET =
+public final class Requests {
+  public static final KeyPair KEY = KeyPair.ofSeed(hash("key").bytes());
+  public static final KeyPair NEXT = KeyPair.ofSeed(hash("next").bytes());
+  public static final ChainId ALPHA =
+      new ChainId(NetworkId.TESTNET, 0, ChainKind.ALPHA, hash("alpha"));
+  public static final ChainId DELTA =
+      new ChainId(NetworkId.TESTNET, 0, ChainKind.DELTA, hash("delta"));
+  public static final GenesisPairId TARGET =
       new GenesisPairId(NetworkId.MAINNET, 0, hash("new alpha"), hash("new delta"));
-  static final ProposalTerms TERMS = TermsBuilder.from(ALPHA, Actors.TARGET).build();
-  static final Transaction SUBMISSION =
+  public static final ProposalTerms TERMS = TermsBuilder.from(ALPHA, Actors.TARGET).build();
+  public static final Transaction SUBMISSION =
       new Transaction(ALPHA, NEXT.publicKey(), 7, new Payload.SubmitProposal(TERMS));
-  static final Hash PROPOSAL = TERMS.id(ALPHA, NEXT.publicKey(), 7);
+  public static final Hash PROPOSAL = TERMS.id(ALPHA, NEXT.publicKey(), 7);
 
   private Requests() {}
 
-  static Hash hash(String text) {
+  public static Hash hash(String text) {
     return Sha256.plain(Bytes.utf8(text));
   }
 
-  static SignerMessage.Sign sign(Bytes message) {
+  public static SignerMessage.Sign sign(Bytes message) {
     return new SignerMessage.Sign(KEY.publicKey(), message, Optional.empty(), 0, false);
   }
 
-  static SignerMessage.Sign vote(
+  public static SignerMessage.Sign vote(
       ChainId chain, KeyPair key, long height, VoteType type, String block) {
     Vote vote = new Vote(type, height, 0, Optional.of(hash(block)), key.publicKey());
     return new SignerMessage.Sign(
         key.publicKey(), vote.signingBytes(chain), Optional.empty(), 0, false);
   }
 
-  static SignerMessage.Sign vote(ChainId chain, long height, String block) {
+  public static SignerMessage.Sign vote(ChainId chain, long height, String block) {
     return vote(chain, KEY, height, VoteType.PREVOTE, block);
   }
 
-  static SignerMessage.Sign transaction(long sequence, Payload payload) {
+  public static SignerMessage.Sign transaction(long sequence, Payload payload) {
     return sign(new Transaction(ALPHA, KEY.publicKey(), sequence, payload).signingBytes());
   }
 
-  static SignerMessage.Sign yes(Hash proposal, Transaction context) {
+  public static SignerMessage.Sign yes(Hash proposal, Transaction context) {
     Bytes message = transaction(0, new Payload.CastVote(proposal, Ballot.YES)).message();
     return new SignerMessage.Sign(
         KEY.publicKey(), message, Optional.of(context.canonical()), 0, false);
   }
 
-  static SignerMessage.Sign attestation(GenesisPairId pair, KeyPair key) {
+  public static SignerMessage.Sign attestation(GenesisPairId pair, KeyPair key) {
 
     Attestation attestation = new Attestation(pair, key.publicKey());
     return new SignerMessage.Sign(

@@ -40,6 +40,13 @@ import org.alphadelta.signer.CertifiedHeader;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.SignerMessage.Sign;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.state.StateMaintenance;
+import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.store.HeldKey;
+import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.signer.store.SignerLog;
+import org.alphadelta.signer.store.SignerSettings;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.signing.Recovery;
 
@@ -47,27 +54,27 @@ import org.alphadelta.storage.signing.Recovery;
  * A signer on a real disk with two keys of validator 1, and the requests that a hostile node can
  * send it.
  */
-final class SignerStage implements AutoCloseable {
-  static final String DONE = "done";
-  static final String ASKS = SignerMessage.Refused.NEEDS_APPROVAL;
-  static final Duration LIFETIME = Duration.ofHours(1);
-  static final int ACTIVATION = 30;
-  static final PublicKey FIRST = Actors.v(1);
-  static final PublicKey SECOND = Actors.v(6);
-  static final GenesisPair SOURCE = Pairs.testnet(4);
-  static final GenesisPair TARGET = Pairs.successor(SOURCE, 4, 1000);
-  static final GenesisPair RIVAL = Pairs.successor(SOURCE, 4, 2000);
-  static final ChainId ALPHA = SOURCE.id().chain(ChainKind.ALPHA);
-  static final UpgradeCertificate CERTIFICATE = certificate(TARGET, 1, 2, 3);
+public final class SignerStage implements AutoCloseable {
+  public static final String DONE = "done";
+  public static final String ASKS = SignerMessage.Refused.NEEDS_APPROVAL;
+  public static final Duration LIFETIME = Duration.ofHours(1);
+  public static final int ACTIVATION = 30;
+  public static final PublicKey FIRST = Actors.v(1);
+  public static final PublicKey SECOND = Actors.v(6);
+  public static final GenesisPair SOURCE = Pairs.testnet(4);
+  public static final GenesisPair TARGET = Pairs.successor(SOURCE, 4, 1000);
+  public static final GenesisPair RIVAL = Pairs.successor(SOURCE, 4, 2000);
+  public static final ChainId ALPHA = SOURCE.id().chain(ChainKind.ALPHA);
+  public static final UpgradeCertificate CERTIFICATE = certificate(TARGET, 1, 2, 3);
 
-  final SignerHome home;
-  final Approvals approvals;
-  SigningService service;
+  public final SignerHome home;
+  public final Approvals approvals;
+  public SigningService service;
   private final AtomicReference<Instant> now =
       new AtomicReference<>(InstantSource.system().instant());
 
   /** Creates a signer that serves no chain yet. */
-  SignerStage(Path directory) throws IOException {
+  public SignerStage(Path directory) throws IOException {
     home = new SignerHome(new FileDisk(), directory, now::get);
     home.write(settings());
     try (StateStore store = home.openState()) {
@@ -78,11 +85,11 @@ final class SignerStage implements AutoCloseable {
   }
 
   /** Serves from a given store. */
-  SignerStage(SignerHome home, StateStore store) {
+  public SignerStage(SignerHome home, StateStore store) {
     this(home, store, false);
   }
 
-  SignerStage(SignerHome home, StateStore store, boolean isBuiltIn) {
+  public SignerStage(SignerHome home, StateStore store, boolean isBuiltIn) {
     this.home = home;
     approvals = new Approvals(home, store, () -> {});
     service = new SigningService(home, store, isBuiltIn);
@@ -91,30 +98,30 @@ final class SignerStage implements AutoCloseable {
     }
   }
 
-  static SignerSettings settings() {
+  public static SignerSettings settings() {
     HeldKey.Source unread = new HeldKey.InFile(Path.of("unread"), Optional.empty());
     return new SignerSettings(
         NetworkId.TESTNET, Stream.of(FIRST, SECOND).map(key -> new HeldKey(key, unread)).toList());
   }
 
-  static SignerStage onSource(Path directory) throws IOException {
+  public static SignerStage onSource(Path directory) throws IOException {
     SignerStage stage = new SignerStage(directory);
     stage.approve(Permission.forGenesis(SOURCE.id()));
     return stage;
   }
 
-  static SigningService open(SignerHome home) throws IOException {
+  public static SigningService open(SignerHome home) throws IOException {
     SigningService opened = new SigningService(home);
     Stream.of(FIRST, SECOND).forEach(key -> opened.addKey(Actors.pair(key)));
     return opened;
   }
 
-  void restart() throws IOException {
+  public void restart() throws IOException {
     service.close();
     service = open(home);
   }
 
-  void recover(Recovery recovery) throws IOException {
+  public void recover(Recovery recovery) throws IOException {
     service.close();
     try (StateStore store = home.openState()) {
       StateMaintenance.recover(store, recovery, List.of());
@@ -122,35 +129,35 @@ final class SignerStage implements AutoCloseable {
     service = open(home);
   }
 
-  void pass(Duration time) {
+  public void pass(Duration time) {
     now.updateAndGet(before -> before.plus(time));
   }
 
-  Hash approve(Permission permission) throws IOException {
+  public Hash approve(Permission permission) throws IOException {
     approvals.approve(permission, LIFETIME);
     service.applyApprovalsAndListMissingFiles();
     return permission.id();
   }
 
-  Hash approve(Sign request) throws IOException {
+  public Hash approve(Sign request) throws IOException {
     assertThat(answer(request)).isEqualTo(ASKS);
     return approveTheOnlyRequest();
   }
 
-  Hash approveTheOnlyRequest() throws IOException {
+  public Hash approveTheOnlyRequest() throws IOException {
     assertThat(approvals.listPending()).hasSize(1);
     return approve(approvals.listPending().getFirst());
   }
 
   /** Approves and signs a Yes, and returns the approval's id. */
-  Hash vote(GenesisPair target) throws IOException {
+  public Hash vote(GenesisPair target) throws IOException {
     Hash id = approve(yes(0, target, target));
     assertThat(answer(yes(0, target, target))).isEqualTo(DONE);
     return id;
   }
 
   /** Returns the code of the refusal, or {@link #DONE} after checking the signature. */
-  String answer(Sign request) throws IOException {
+  public String answer(Sign request) throws IOException {
     SignerMessage answer = service.sign(request);
     if (answer instanceof SignerMessage.Signed(Signature signature)) {
       assertThat(signature).isEqualTo(Actors.pair(request.key()).sign(request.message()));
@@ -158,18 +165,18 @@ final class SignerStage implements AutoCloseable {
     return code(answer);
   }
 
-  String send(UpgradeCertificate certificate) throws IOException {
+  public String send(UpgradeCertificate certificate) throws IOException {
     return send(FileMessage.Piece.of(certificate));
   }
 
-  String send(GenesisPair pair) throws IOException {
+  public String send(GenesisPair pair) throws IOException {
     return send(
         Stream.of(pair.alpha(), pair.delta())
             .flatMap(one -> FileMessage.Piece.of(one).stream())
             .toList());
   }
 
-  String send(List<FileMessage.Piece> pieces) throws IOException {
+  public String send(List<FileMessage.Piece> pieces) throws IOException {
     FileReceiver receiver = new FileReceiver(service);
     for (FileMessage.Piece piece : pieces) {
       if (receiver.answer(piece) instanceof SignerMessage.Refused refused) {
@@ -180,7 +187,7 @@ final class SignerStage implements AutoCloseable {
   }
 
   /** Shows changes of the source Alpha's committee, and returns its last signable height. */
-  Optional<Long> mark(CommitteeChange... changes) throws IOException {
+  public Optional<Long> mark(CommitteeChange... changes) throws IOException {
     SignerMessage answer =
         service.syncCommitteeAndReturnState(
             new SignerMessage.Recall(
@@ -190,7 +197,7 @@ final class SignerStage implements AutoCloseable {
   }
 
   /** Asks for a prevote at height 1, or after a parent. */
-  String prevote(Genesis chain, Optional<CertifiedHeader> parent) throws IOException {
+  public String prevote(Genesis chain, Optional<CertifiedHeader> parent) throws IOException {
     service.syncCommitteeAndReturnState(
         new SignerMessage.Recall(
             chain.header(), chain.parameters().committee(), List.of(), Optional.empty()));
@@ -209,7 +216,7 @@ final class SignerStage implements AutoCloseable {
                 parent)));
   }
 
-  List<SignerLog.Event> events(Hash id) throws IOException {
+  public List<SignerLog.Event> events(Hash id) throws IOException {
     return new SignerLog(home)
         .readEntries().stream()
             .filter(entry -> entry.subject().equals(id.hex()))
@@ -222,11 +229,11 @@ final class SignerStage implements AutoCloseable {
     service.close();
   }
 
-  static String code(SignerMessage answer) {
+  public static String code(SignerMessage answer) {
     return answer instanceof SignerMessage.Refused refused ? refused.code() : DONE;
   }
 
-  static UpgradeCertificate certificate(GenesisPair target, Integer... voters) {
+  public static UpgradeCertificate certificate(GenesisPair target, Integer... voters) {
     UpgradeCertificate signedByAll = Pairs.certificate(SOURCE, target, ACTIVATION, List.of(voters));
     return Records.with(signedByAll, "commit", commit(signedByAll.activation()));
   }
@@ -234,29 +241,29 @@ final class SignerStage implements AutoCloseable {
   /**
    * Certifies a block without this validator, whose signer would take it for proof of a rollback.
    */
-  static CommitCertificate commit(Header header) {
+  public static CommitCertificate commit(Header header) {
     return TestChains.commit(
         ALPHA, header.height(), 0, header.hash(), List.of(Actors.v(2), Actors.v(3), Actors.v(4)));
   }
 
-  static Sign request(PublicKey key, Bytes message) {
+  public static Sign request(PublicKey key, Bytes message) {
     return new Sign(key, message, Optional.empty(), 0, false);
   }
 
-  static Sign transaction(long sequence, Payload payload) {
+  public static Sign transaction(long sequence, Payload payload) {
     return request(FIRST, new Transaction(ALPHA, FIRST, sequence, payload).signingBytes());
   }
 
-  static ProposalTerms terms(GenesisPair target) {
+  public static ProposalTerms terms(GenesisPair target) {
     return Records.with(Pairs.terms(SOURCE, target, ACTIVATION), "readinessRequired", false);
   }
 
   /** Votes for the upgrade to {@code target}, and presents the proposal of {@code shown}. */
-  static Sign yes(long sequence, GenesisPair target, GenesisPair shown) {
+  public static Sign yes(long sequence, GenesisPair target, GenesisPair shown) {
     return yes(sequence, terms(target), terms(shown));
   }
 
-  static Sign yes(long sequence, ProposalTerms voted, ProposalTerms shown) {
+  public static Sign yes(long sequence, ProposalTerms voted, ProposalTerms shown) {
     return new Sign(
         FIRST,
         transaction(sequence, new Payload.CastVote(voted.id(ALPHA, FIRST, 0), Ballot.YES))
@@ -268,14 +275,14 @@ final class SignerStage implements AutoCloseable {
   }
 
   /** Reports, for the proposal of {@link #TARGET}, that the node has built this genesis. */
-  static Sign readiness(GenesisPair built) {
+  public static Sign readiness(GenesisPair built) {
     return transaction(
         2,
         new Payload.AttestReadiness(
             CERTIFICATE.proposal(), built.id().alpha(), built.id().delta()));
   }
 
-  static Sign attestation(GenesisPair pair, PublicKey key) {
+  public static Sign attestation(GenesisPair pair, PublicKey key) {
     return request(key, new Attestation(pair.id(), key).signingBytes());
   }
 }

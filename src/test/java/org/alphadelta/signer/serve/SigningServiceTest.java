@@ -51,6 +51,8 @@ import org.alphadelta.protocol.wire.Samples;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.SignerMessage.Sign;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.store.SignerLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -39,7 +39,7 @@ import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.round.Proposers;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.protocol.governance.Actors;
-import org.alphadelta.signer.serve.ChainFiles;
+import org.alphadelta.signer.store.ChainFiles;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;

@@ -21,9 +21,9 @@ import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.signer.serve.ChainFiles;
-import org.alphadelta.signer.serve.ChainGuard;
-import org.alphadelta.signer.serve.GuardState;
+import org.alphadelta.signer.guard.ChainGuard;
+import org.alphadelta.signer.guard.GuardState;
+import org.alphadelta.signer.store.ChainFiles;
 
 /**
  * A validator's signer: the real {@link ChainGuard} of each chain. It runs in the node's process

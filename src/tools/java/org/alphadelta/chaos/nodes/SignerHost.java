@@ -22,8 +22,8 @@ import org.alphadelta.harness.Relay;
 import org.alphadelta.harness.SignerSetup;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
-import org.alphadelta.signer.serve.HeldKey;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.HeldKey;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 
 /**

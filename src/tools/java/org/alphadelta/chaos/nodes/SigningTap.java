@@ -17,7 +17,7 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.signer.serve.GuardState;
+import org.alphadelta.signer.guard.GuardState;
 
 /**
  * Records what the simulated signers of one validator store in etcd, and what they answer, for

@@ -40,7 +40,7 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
-import org.alphadelta.signer.serve.SignerHome;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;

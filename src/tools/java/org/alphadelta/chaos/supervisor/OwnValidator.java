@@ -26,7 +26,7 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
-import org.alphadelta.signer.serve.HomeSigning;
+import org.alphadelta.signer.store.HomeSigning;
 import org.alphadelta.storage.chain.ChainDirectory;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.Disk;

@@ -9,7 +9,7 @@ import org.alphadelta.protocol.consensus.round.RoundState;
 import org.alphadelta.protocol.consensus.round.VoteKeeper;
 import org.alphadelta.protocol.consensus.signing.ChainSigning;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
-import org.alphadelta.signer.serve.ChainGuard;
+import org.alphadelta.signer.guard.ChainGuard;
 
 /**
  * Known bugs of Tendermint implementations, each as a source edit that introduces it into our code.
@@ -182,7 +182,7 @@ public enum SeededBugs {
       "19",
       "a value precommit is signed before its polka is durable",
       SourceEdit.edit(
-          "signer.serve.CommitteeEpoch",
+          "signer.guard.CommitteeEpoch",
           "memory.withLock(requirePolka(request, at.round()))",
           "memory")),
   PROPOSER_WITHOUT_TIMER(
@@ -190,7 +190,7 @@ public enum SeededBugs {
       "the proposer of an old value has no propose timer, and its polka may be lost",
       edit(DriverRunner.class, "startReproposalTimer(height, o);", ""),
       SourceEdit.edit(
-          "signer.serve.CommitteeEpoch",
+          "signer.guard.CommitteeEpoch",
           "memory.withLock(requirePolka(request, at.round()))",
           "memory")),
   SENT_BEFORE_SYNC(

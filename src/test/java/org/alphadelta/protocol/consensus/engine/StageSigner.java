@@ -23,8 +23,8 @@ import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.signer.serve.ChainGuard;
-import org.alphadelta.signer.serve.GuardState;
+import org.alphadelta.signer.guard.ChainGuard;
+import org.alphadelta.signer.guard.GuardState;
 
 /**
  * A lone validator's signer for tests without a ledger: the real {@link ChainGuard}, which answers
