@@ -60,7 +60,7 @@ public final class CommandList {
                   "Decide what it signs",
                   "approvals approve withdraw log",
                   "Any validator's signing state",
-                  "status recover stop"),
+                  "status recover adopt stop"),
           "adn chaos",
               ImmutableMap.of(
                   "Scenarios",

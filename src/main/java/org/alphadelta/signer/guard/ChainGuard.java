@@ -74,7 +74,7 @@ public final class ChainGuard {
       Keys keys,
       SignatureVerifier verifier,
       Consumer<Rejection> onRollback) {
-    this(state, onChange, keys, verifier, onRollback, false);
+    this(state, onChange, keys, Optional.of(verifier), onRollback);
   }
 
   /**
@@ -83,18 +83,16 @@ public final class ChainGuard {
    */
   public static ChainGuard forOwnNode(
       GuardState state, Consumer<GuardState> onChange, Keys keys, Consumer<Rejection> onRollback) {
-    return new ChainGuard(
-        state, onChange, keys, (key, message, signature) -> true, onRollback, true);
+    return new ChainGuard(state, onChange, keys, Optional.empty(), onRollback);
   }
 
   private ChainGuard(
       GuardState state,
       Consumer<GuardState> onChange,
       Keys keys,
-      SignatureVerifier verifier,
-      Consumer<Rejection> onRollback,
-      boolean trustsNode) {
-    this.trustsNode = trustsNode;
+      Optional<SignatureVerifier> verifier,
+      Consumer<Rejection> onRollback) {
+    this.trustsNode = verifier.isEmpty();
     this.onChange = onChange;
     this.onRollback = onRollback;
     this.founders = keys.founders();
@@ -103,11 +101,10 @@ public final class ChainGuard {
     this.record = state.record();
     this.lastChange = state.lastChange();
     this.verifier =
-        trustsNode
-            ? verifier
-            : (key, message, signature) ->
-                isOwnLastSignature(key, message, signature)
-                    || verifier.verify(key, message, signature);
+        (key, message, signature) ->
+            verifier.isEmpty()
+                || isOwnLastSignature(key, message, signature)
+                || verifier.get().verify(key, message, signature);
   }
 
   /** Returns the refusal or the signature. */

@@ -76,12 +76,9 @@ public record SigningPolicy(
         .isPresent();
   }
 
-  /** Returns the network that a request claims to be for. */
-  public static Optional<NetworkId> findNetwork(SignerMessage.Sign request) {
-    return SigningBytes.CODEC
-        .decode(request.message())
-        .toOptional()
-        .map(parts -> parts.chain().network());
+  /** Returns the network that the request of a trusted node is for. */
+  public static NetworkId networkOf(SignerMessage.Sign request) {
+    return SigningBytes.CODEC.decode(request.message()).orThrow().chain().network();
   }
 
   private boolean serves(NetworkId asked) {

@@ -70,7 +70,10 @@ public final class SigningService implements AutoCloseable {
 
   private final SignerHome home;
   private final StateStore store;
-  private final NetworkId network;
+
+  /** Empty for a {@link HomeSigner}, whose node chooses it. */
+  private final Optional<NetworkId> network;
+
   private final RefusalLog refusals;
   private final GenesisCopies copies;
   private final Map<PublicKey, Signer> signers = new ConcurrentHashMap<>();
@@ -109,25 +112,23 @@ public final class SigningService implements AutoCloseable {
         home,
         store,
         isBuiltIn,
-        home.readSettings().network(),
-        home.readSettings().publicKeys(),
-        false);
+        Optional.of(home.readSettings().network()),
+        home.readSettings().publicKeys());
   }
 
-  /** Returns the service of a {@link HomeSigner}, whose node chooses the network. */
+  /** Returns the service of a {@link HomeSigner}. */
   static SigningService inNodeHome(SignerHome home, StateStore store, List<PublicKey> keys) {
-    return new SigningService(home, store, true, NetworkId.MAINNET, keys, true);
+    return new SigningService(home, store, true, Optional.empty(), keys);
   }
 
   private SigningService(
       SignerHome home,
       StateStore store,
       boolean isBuiltIn,
-      NetworkId network,
-      List<PublicKey> keys,
-      boolean trustsNode) {
+      Optional<NetworkId> network,
+      List<PublicKey> keys) {
     this.isBuiltIn = isBuiltIn;
-    this.trustsNode = trustsNode;
+    this.trustsNode = network.isEmpty();
     this.etcd =
         store instanceof SharedStateStore shared
             ? Optional.of(new EtcdWatch(home.readSettings().sharedAs().orElseThrow(), home, shared))
@@ -260,7 +261,8 @@ public final class SigningService implements AutoCloseable {
                   .decode(file)
                   .toOptional()
                   .map(
-                      one -> takeFile(decision -> decision.admission.verifyAndServeIfApproved(one)))
+                      one ->
+                          takeFile(decision -> decision.admission().verifyAndServeIfApproved(one)))
               : Genesis.CODEC
                   .decode(file)
                   .toOptional()
@@ -343,18 +345,20 @@ public final class SigningService implements AutoCloseable {
     private final ServedChains chains;
     private final ApprovalRules approvals;
     private final VoteRules votes;
-    private final ChainAdmission admission;
 
     Decision(StateTransaction state, Runnable onRollback) {
       this.state = state;
       this.chains = new ServedChains(state, keys, founders, onRollback, trustsNode);
       this.approvals = new ApprovalRules(state, home, false);
       this.votes = new VoteRules(state, approvals);
-      this.admission =
-          new ChainAdmission(
-              new ChainAdmission.Host(home, network, refusals, SigningService.this::verifyOnce),
-              chains,
-              approvals);
+    }
+
+    private ChainAdmission admission() {
+      return new ChainAdmission(
+          new ChainAdmission.Host(
+              home, network.orElseThrow(), refusals, SigningService.this::verifyOnce),
+          chains,
+          approvals);
     }
 
     /** Checked in each attempt, so that a machine that wakes cannot undo a later command. */
@@ -364,7 +368,7 @@ public final class SigningService implements AutoCloseable {
       }
       SigningPolicy policy =
           new SigningPolicy(
-              trustsNode ? SigningPolicy.findNetwork(request).orElse(network) : network,
+              network.orElseGet(() -> SigningPolicy.networkOf(request)),
               chains::list,
               id -> approvals.findApproved(id).map(Approved::permission),
               approvals::isSigned,
@@ -478,7 +482,7 @@ public final class SigningService implements AutoCloseable {
       Optional<Rejection> refusal =
           trustsNode
               ? Optional.empty()
-              : admission.verifyAndServeIfApproved(pair).or(() -> checkGenesisPairStored(pair));
+              : admission().verifyAndServeIfApproved(pair).or(() -> checkGenesisPairStored(pair));
       if (refusal.isPresent()) {
         return SignerMessage.Refused.of(refusal.get());
       }
@@ -500,8 +504,9 @@ public final class SigningService implements AutoCloseable {
     }
 
     SignerMessage applyApprovalsAndListMissingFiles() {
-      admission.serveApprovedChainsAndPruneApprovals(
-          refusal -> state.afterCommit(() -> refusals.add(refusal)));
+      admission()
+          .serveApprovedChainsAndPruneApprovals(
+              refusal -> state.afterCommit(() -> refusals.add(refusal)));
       List<ChainId> served = chains.list().chains();
       return new FileMessage.Inventory(
           served,

@@ -1,7 +1,6 @@
 package org.alphadelta.signer.store;
 
 import com.google.common.base.Suppliers;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
@@ -33,7 +32,7 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
   }
 
   public SignerHome directory() {
-    return new SignerHome(disk, home.root(), InstantSource.system());
+    return SignerHome.of(disk, home.root());
   }
 
   /** Opens the state. The first commit converts the files of a new home or an earlier release. */

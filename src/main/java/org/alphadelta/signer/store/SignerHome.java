@@ -52,7 +52,11 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   private static final int MAX_SETTINGS_BYTES = 1024 * 1024;
 
   public static SignerHome of(Path root) {
-    return new SignerHome(new FileDisk(), root, InstantSource.system());
+    return of(new FileDisk(), root);
+  }
+
+  static SignerHome of(Disk disk, Path root) {
+    return new SignerHome(disk, root, InstantSource.system());
   }
 
   /** Returns the built-in signer if the path is the home of a node that has one. */

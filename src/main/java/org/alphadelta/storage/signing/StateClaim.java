@@ -51,12 +51,12 @@ public record StateClaim(Disk disk, HomeLayout home) {
    *     the file system or Java has none
    */
   @Encoded(name = "signing witness")
-  record Witness(@Field(1) String birth, @Field(2) long inode, @Field(3) String changed)
+  record Witness(@Field(1) String birth, @Field(2) String inode, @Field(3) String changed)
       implements Canonical {
     /** Inodes are reused or unstable, and a new owner changes the file, so these two come last. */
     boolean isSameFileAs(Witness other) {
       return birth.isEmpty() || other.birth.isEmpty()
-          ? inode == other.inode || changed.equals(other.changed)
+          ? inode.equals(other.inode) || changed.equals(other.changed)
           : birth.equals(other.birth);
     }
   }
@@ -202,7 +202,7 @@ public record StateClaim(Disk disk, HomeLayout home) {
                       + " "
                       + Files.getAttribute(AtomicFile.parentOf(witness), "creationTime")
                   : "",
-              (Long) Files.getAttribute(witness, "unix:ino"),
+              Files.getAttribute(witness, "unix:ino").toString(),
               Files.getAttribute(witness, "unix:ctime").toString()));
     } catch (NoSuchFileException absent) {
       return Optional.empty();

@@ -149,13 +149,13 @@ class StateClaimTest {
 
   @Test
   void withoutBirthTimesTheInodeOrTheTimeOfChangeDecides() {
-    var first = new StateClaim.Witness("", 7, "noon");
-    assertThat(first.isSameFileAs(new StateClaim.Witness("dawn", 7, "dusk")))
+    var first = new StateClaim.Witness("", "7", "noon");
+    assertThat(first.isSameFileAs(new StateClaim.Witness("dawn", "7", "dusk")))
         .as("a new owner")
         .isTrue();
-    assertThat(first.isSameFileAs(new StateClaim.Witness("", 8, "noon")))
+    assertThat(first.isSameFileAs(new StateClaim.Witness("", "8", "noon")))
         .as("unstable inodes")
         .isTrue();
-    assertThat(first.isSameFileAs(new StateClaim.Witness("", 8, "dusk"))).isFalse();
+    assertThat(first.isSameFileAs(new StateClaim.Witness("", "8", "dusk"))).isFalse();
   }
 }

@@ -111,7 +111,7 @@ record OrderGuard(NodePort node, ValidatorKeys keys, LedgerView alpha) {
    * have all receipts. With a shared signer, an attempt may wait on another machine.
    */
   private boolean seesPaymentsOfAllKeys() {
-    if (!(keys.all().getLast() instanceof RemoteSigner signer && signer.isExclusive())
+    if ((keys.all().getLast() instanceof RemoteSigner signer && !signer.isExclusive())
         || !listKeys().stream().allMatch(keys::holds)) {
       return false;
     }

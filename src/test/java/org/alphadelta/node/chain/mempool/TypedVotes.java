@@ -16,9 +16,10 @@ public final class TypedVotes {
     Signer key = node.validatorIn(alpha.committee()).orElseThrow();
     long sequence = alpha.state().account(key.publicKey()).nextSequence();
     Transaction transaction = new Transaction(alpha.chain(), key.publicKey(), sequence, vote);
-    key.forCommand(Duration.ofHours(1))
-        .request(transaction.signingBytes(), VoteContext.of(alpha.chain(), alpha.state(), vote))
-        .poll()
-        .orElseThrow();
+    var unused =
+        key.forCommand(Duration.ofHours(1))
+            .request(transaction.signingBytes(), VoteContext.of(alpha.chain(), alpha.state(), vote))
+            .poll()
+            .orElseThrow();
   }
 }
