@@ -275,6 +275,7 @@ class HeavyPayerIT {
 
   /** Each hostile queue begins with a transfer that is valid for as few blocks as a node allows. */
   @Test
+  @Tag("full")
   void aFloodFromOneSubnetNeitherShutsOutNorDelaysAnother() throws IOException {
     start(61, 400, false);
     KeyPair honest = accounts.getLast();

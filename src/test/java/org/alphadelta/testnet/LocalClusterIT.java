@@ -18,6 +18,7 @@ import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.toolbox.CommandTree;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ class LocalClusterIT {
   }
 
   @Test
+  @Tag("full")
   void aLostHostIsNamed() throws IOException {
     assumeTrue(EtcdCluster.isInstalled(), "etcd or etcdctl is missing");
     MissionDirectory run = MissionDirectory.local(base);

@@ -36,6 +36,7 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,7 @@ class LeftNodeAnswersIT {
   }
 
   @Test
+  @Tag("full")
   void theOldChainsCanStillBeReadAndProven() throws IOException {
     ProposedUpgrade upgrade = propose();
     activate(upgrade);
@@ -149,6 +151,7 @@ class LeftNodeAnswersIT {
   }
 
   @Test
+  @Tag("full")
   void aNoOnAnotherProposalIsNoChoiceToStay() throws IOException {
     ProposedUpgrade upgrade = propose();
     ProposedUpgrade.propose(network, movers.get(1), upgrade.activation() + 1);

@@ -18,6 +18,7 @@ class ClustersIT {
   }
 
   @Test
+  @Tag("full")
   void aLostHostCostsAnElectionAtMost() {
     ChaosRun.shipped("failover").assertValid();
   }
@@ -34,6 +35,7 @@ class ClustersIT {
   }
 
   @Test
+  @Tag("full")
   void aBadMachineWinsNoPositionThatItSpoils() {
     ChaosRun.file(Path.of("src/test/scenarios/clusters/bad-machine.conf")).assertValid();
   }
