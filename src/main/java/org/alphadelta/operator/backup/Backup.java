@@ -173,6 +173,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
   }
 
   private void markHomeRetired(String ticket) {
+    signingState().claim().tryRenewIfOriginal();
     new SigningHold(disk, home).retiredMarker().set(List.of(ticket));
   }
 

@@ -97,6 +97,7 @@ public final class FinalStop {
         }
       }
       confirmStop(signer.layout());
+      signer.findClaim().ifPresent(StateClaim::tryRenewIfOriginal);
       StateMaintenance.Result stopped = StateMaintenance.stopForGood(store);
       List<ChainEnd> ends = new ArrayList<>();
       for (SignRecord state :
@@ -215,6 +216,7 @@ public final class FinalStop {
   private List<SignRecord> confirmAndStopSigning(HomeLayout layout, Optional<HomeSigning> own) {
     List<SignRecord> states = List.copyOf(SignStates.readAll(layout).values());
     confirmStop(layout);
+    own.map(HomeSigning::claim).ifPresent(StateClaim::tryRenewIfOriginal);
     SigningHold.of(layout).stoppedMarker().set(List.of());
     // A home that is not converted stays so, because a damaged store must not prevent the stop.
     if (own.isPresent() && FileStatus.exists(layout.validatorState())) {

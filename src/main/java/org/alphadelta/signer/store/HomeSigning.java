@@ -91,6 +91,11 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
               + home
               + ". Set adn.signer.link-key again, or stop that signer for good and run 'adn signer recover'.");
     }
+    if (isStopped() && !state.stopped() && disk.exists(home.validatorState())) {
+      return Optional.of(
+          home.root()
+              + " has stopped signing for good, but its signing state is from before that. Repeat 'adn signer stop'.");
+    }
     return claim().isCopy() && !isStopped()
         ? Optional.of(claim().describeCopy())
         : Optional.empty();

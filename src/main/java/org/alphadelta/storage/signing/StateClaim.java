@@ -144,20 +144,23 @@ public record StateClaim(Disk disk, HomeLayout home) {
     }
     return () -> {
       try (lock) {
-        tryRenewAtStop();
+        tryRenewIfOriginal();
       }
     };
   }
 
-  /** The volume may have gone, or be full. */
-  private void tryRenewAtStop() {
+  /**
+   * Call it whenever the state ends its signing, because {@code rsync} leaves equal witnesses alone
+   * when it puts a copy back. The volume may have gone, or be full.
+   */
+  public void tryRenewIfOriginal() {
     try {
       if (read().filter(this::isGenuine).isPresent()) {
         renew();
       }
     } catch (DiskFailure | StoreDamage failure) {
       LogCode.STORAGE_WRITE_FAILED.log(
-          "copies of the running signing state stay unnoticed: {}", failure.getMessage());
+          "earlier copies of the signing state stay unnoticed: {}", failure.getMessage());
     }
   }
 

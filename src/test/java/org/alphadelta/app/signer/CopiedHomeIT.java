@@ -3,8 +3,10 @@ package org.alphadelta.app.signer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Map;
 import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.app.Adn;
@@ -19,7 +21,10 @@ import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.signer.serve.SigningService;
 import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.SigningHold;
+import org.alphadelta.storage.signing.StateClaim;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -98,6 +103,68 @@ class CopiedHomeIT {
       sole.start();
       sole.awaitAlphaBlocks(2);
     }
+  }
+
+  /** Of a copy's claim, rsync would write only the record, if the witnesses were still equal. */
+  private static void assertOutdatesCopies(Path home, String line, Object... values)
+      throws IOException {
+    Path record = new HomeLayout(home).signing().resolve("claim");
+    StateClaim claim = new StateClaim(new FileDisk(), new HomeLayout(home));
+    byte[] before = Files.readAllBytes(record);
+    Adn.Outcome outcome = type(line, values);
+    assertThat(outcome.exitCode()).as("%s", outcome).isZero();
+    assertThat(claim.isCopy()).isFalse();
+    Files.write(record, before);
+    assertThat(claim.isCopy()).as("after %s", line).isTrue();
+    claim.renew();
+  }
+
+  @Test
+  void anEarlierCopyUndoesNoMoveAndNoStop() throws Exception {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      Path copy = copyAfterARun(sole);
+      Path home = sole.home();
+      HomeLayout other = new HomeLayout(directory.resolve("other"));
+      String ticket = MoveTicket.readOrCreate(other, new SecureRandom()).text();
+      assertOutdatesCopies(
+          home,
+          "backup create %s --home %s --move-to %s --yes",
+          directory.resolve("move"),
+          home,
+          ticket);
+      assertThat(type("signer adopt --home %s --yes", copy).exitCode()).isZero();
+      assertOutdatesCopies(
+          copy, "signer stop --home %s --out %s --yes", copy, directory.resolve("report"));
+    }
+  }
+
+  @Test
+  void anEarlierCopyUndoesNoStopOfARemoteSigner() throws Exception {
+    Path signer = directory.resolve("signer");
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      sole.start();
+      sole.stop();
+      type("signer init --home %s --network devnet --from %s --yes", signer, sole.home());
+    }
+    SignerHome home = SignerHome.of(signer);
+    new RunningSigner(home, new SigningService(home), Shell.ofProcess()).close();
+    assertOutdatesCopies(
+        signer, "signer stop --home %s --out %s --yes", signer, directory.resolve("report"));
+  }
+
+  @Test
+  void theMarkerOfAStopDoesNotExcuseAStateThatWouldSign() throws Exception {
+    Path copy;
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      copy = copyAfterARun(sole);
+    }
+    SigningHold.of(new HomeLayout(copy)).stoppedMarker().set(List.of());
+
+    Adn.Outcome refused = type("start --check --home %s", copy);
+    assertThat(refused.exitCode()).as("%s", refused).isEqualTo(ExitCode.SAFETY_STOP);
+    assertThat(refused.toString()).contains("Repeat 'adn signer stop'");
+    type("signer stop --home %s --out %s --yes", copy, directory.resolve("report"));
+    assertThat(type("start --check --home %s", copy).exitCode()).isZero();
   }
 
   @Test
