@@ -1,13 +1,16 @@
 package org.alphadelta.storage.signing;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
@@ -32,13 +35,22 @@ import org.alphadelta.storage.disk.StoreDamage;
  * Tells a signing state in files from its copies. The caller holds the directory's lock, unless it
  * only reads.
  *
- * <p>Each start and each clean stop creates two empty <i>witnesses</i> with a new number, one in
- * the directory and one in its {@code signing/}. The file {@code signing/claim} records what a copy
- * of them cannot keep. One genuine witness is enough, so either folder may move to another disk.
- * Old witnesses are deleted, so that copying <i>over</i> the directory has to create them anew.
+ * <p>At its start, every minute and at its stop, a signer creates two empty <i>witnesses</i> with a
+ * new number, one in the directory and one in its {@code signing/}. The file {@code signing/claim}
+ * records what a copy of them cannot keep. One genuine witness is enough, so either folder may move
+ * to another disk. Old witnesses are deleted, so that copying <i>over</i> the directory has to
+ * create them anew.
  */
 public record StateClaim(Disk disk, HomeLayout home) {
   private static final String WITNESS = "claim-";
+
+  /**
+   * After a crash, a copy of the running state that is younger than this may pass for the original.
+   */
+  static final Duration RENEWAL = Duration.ofMinutes(1);
+
+  /** A hung disk must not prevent the exit. */
+  private static final Duration STOP_WAIT = Duration.ofSeconds(5);
 
   /** Java gives the time of the last change for a birth time that it cannot read. */
   private static final FileTime MODIFIED = FileTime.from(Instant.parse("2000-01-01T00:00:00Z"));
@@ -71,7 +83,9 @@ public record StateClaim(Disk disk, HomeLayout home) {
   public boolean isCopy() {
     // The last two show a copy from before the first claim, put back or over the directory.
     return read()
-            .map(claim -> !isGenuine(claim))
+            .map(
+                claim ->
+                    !isGenuine(claim) && read().equals(Optional.of(claim))) // else just renewed
             .orElseGet(() -> listNumbers(home.root()).findAny().isPresent())
         || (disk.exists(home.validatorState())
             && new FormatFile(home).requireReadable() < FormatFile.SIGNER);
@@ -142,10 +156,24 @@ public record StateClaim(Disk disk, HomeLayout home) {
       lock.close();
       throw refused;
     }
+    CountDownLatch stopping = new CountDownLatch(1);
+    Thread renewing =
+        Thread.ofPlatform()
+            .daemon()
+            .name("signer-claim")
+            .start(
+                () -> {
+                  try (lock) {
+                    boolean isLast;
+                    do {
+                      isLast = Uninterruptibles.awaitUninterruptibly(stopping, RENEWAL);
+                      tryRenewIfOriginal();
+                    } while (!isLast);
+                  }
+                });
     return () -> {
-      try (lock) {
-        tryRenewIfOriginal();
-      }
+      stopping.countDown();
+      Uninterruptibles.joinUninterruptibly(renewing, STOP_WAIT);
     };
   }
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.Simulated;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,18 @@ class StateClaimTest {
     stop.run();
     shell("cp -a old/. home");
     assertThat(claim("home").isCopy()).isTrue();
+  }
+
+  @Test
+  @Simulated
+  void aRunningSignerLeavesAnOlderCopyBehindWithoutAStop() throws Exception {
+    Runnable stop = claim("home").take(true);
+    Path record = folder.resolve("home/signing/claim");
+    byte[] old = Files.readAllBytes(record);
+    Thread.sleep(StateClaim.RENEWAL.plusSeconds(1));
+    Files.write(record, old);
+    assertThat(claim("home").isCopy()).isTrue();
+    stop.run();
   }
 
   @Test
