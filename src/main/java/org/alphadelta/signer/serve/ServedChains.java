@@ -101,7 +101,7 @@ final class ServedChains {
   }
 
   Optional<ChainGuard> findGuard(ChainId chain) {
-    return list().chains().contains(chain)
+    return state.validator().serves(chain)
         ? state.chain(chain).map(found -> guards.computeIfAbsent(chain, any -> createGuard(found)))
         : Optional.empty();
   }

@@ -149,11 +149,12 @@ public record ValidatorState(
 
   /** Returns the chains on which the signer signs blocks. A suspended signer has none. */
   public ChainList served() {
+    return new ChainList(chains.stream().filter(this::serves).toList());
+  }
+
+  public boolean serves(ChainId chain) {
     SigningHistory history = history();
-    return new ChainList(
-        history.knowsAllSignatures()
-            ? chains.stream().filter(history::hasStarted).toList()
-            : List.of());
+    return chains.contains(chain) && history.knowsAllSignatures() && history.hasStarted(chain);
   }
 
   /** Returns whether the signer knows how far the validator has signed on both chains of a pair. */

@@ -85,6 +85,9 @@ public final class FileStateStore implements StateStore {
   private final Map<ChainId, Lock> chainLocks = new ConcurrentHashMap<>();
   private final Map<ChainId, ChainFiles> chainFiles = new ConcurrentHashMap<>();
 
+  /** No command writes beside a node, so its votes need not read the file again. */
+  private boolean isOnlyWriter;
+
   /** Saves decoding an unchanged file for each vote. */
   private volatile Optional<Cached> cached = Optional.empty();
 
@@ -119,6 +122,7 @@ public final class FileStateStore implements StateStore {
   public static FileStateStore inNodeHome(
       SignerHome home, ValidatorId validator, Supplier<ValidatorState> first) {
     var store = new FileStateStore(home, validator, Optional.of(() -> {}), first);
+    store.isOnlyWriter = true;
     store.beforeCommit =
         () -> {
           Conversion.ofHome(home.disk(), home.layout()).run();
@@ -342,6 +346,9 @@ public final class FileStateStore implements StateStore {
   /** A file that was there has gone with its volume. It must not pass for an empty state. */
   private Content readContent() {
     boolean wasThere = cached.isPresent();
+    if (wasThere && isOnlyWriter) {
+      return cached.orElseThrow().content();
+    }
     Optional<Content> found = readFile();
     if (found.isEmpty() && wasThere) {
       throw new DiskFailure("read", path(home), "no such file");
