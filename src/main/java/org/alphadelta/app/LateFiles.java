@@ -51,7 +51,7 @@ final class LateFiles {
   static void requireSecrets(NodeConfig config) {
     HomeLayout home = config.home();
     List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
-    if (config.hasSigner()) {
+    if (config.hasSeparateSigner()) {
       secrets.add(config.validatorFile());
     }
     if (config.hasBuiltInSigner()) {
@@ -64,7 +64,7 @@ final class LateFiles {
       }
     }
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
-        && !config.hasSigner()
+        && !config.hasSeparateSigner()
         && home.validatorKeyFiles().listExistingFiles().isEmpty()) {
       throw notReadyError(
           home.validatorKey()

@@ -91,7 +91,7 @@ final class BackupCreate extends AdnCommand {
             Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
             HomeFiles.readCurrentNetwork(config),
             SignStates.findValidator(existing),
-            config.hasSigner(),
+            config.hasSeparateSigner(),
             moveTo.map(MoveTicket::parse).map(MoveTicket::text));
     Backup backup =
         new Backup(new FileDisk(), existing, origin, BackupCommand.createHomeCheck(context()));

@@ -197,7 +197,7 @@ public final class InitCommand extends AdnCommand {
       throw OperatorError.usage(
           "An observer signs nothing. Leave out --signer and --validator-key.");
     }
-    if (config.hasSigner() != remoteKey.isPresent()) {
+    if (config.hasSeparateSigner() != remoteKey.isPresent()) {
       throw OperatorError.usage(
           "Give --signer and --validator-key together. The signer prints both keys.");
     }

@@ -110,7 +110,7 @@ final class KeysList extends AdnCommand {
                       verdicts.getOrDefault(key, List.of()),
                       need -> fillInHomePlaceholder(need, config)));
           if (files.size() > 1
-              && !config.hasSigner()
+              && !config.hasSeparateSigner()
               && !config.home().validatorKeyFiles().readListedKeys().contains(key)) {
             needs.add(
                 new KeyNeedJson(
@@ -119,7 +119,7 @@ final class KeysList extends AdnCommand {
           }
           keys.add(
               new Key(
-                  keys.size() == 1 || config.hasSigner() ? "validator" : "rotated",
+                  keys.size() == 1 || config.hasSeparateSigner() ? "validator" : "rotated",
                   file.map(Path::toString),
                   key,
                   new Address(network, key),
@@ -137,7 +137,7 @@ final class KeysList extends AdnCommand {
   private static Map<PublicKey, Optional<Path>> readValidatorKeyFiles(NodeConfig config)
       throws KeyFileException {
     Map<PublicKey, Optional<Path>> found = new LinkedHashMap<>();
-    if (config.hasSigner()) {
+    if (config.hasSeparateSigner()) {
       HomeFiles.readPublicKeys(config)
           .forEach(key -> found.put(key, Optional.of(config.validatorFile())));
       return found;
@@ -174,7 +174,7 @@ final class KeysList extends AdnCommand {
   }
 
   private static List<String> formatKey(Key key, NodeConfig config) {
-    boolean isRemote = config.hasSigner() && key.name().equals("validator");
+    boolean isRemote = config.hasSeparateSigner() && key.name().equals("validator");
     String place =
         isRemote
             ? " (at the remote signer)"

@@ -46,7 +46,7 @@ final class KeysNewValidator extends AdnCommand {
   @SuppressWarnings("try") // the lock is only held
   protected int run() throws KeyFileException, ConfigException, IOException {
     NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
-    if (config.hasSigner()) {
+    if (config.hasSeparateSigner()) {
       throw OperatorError.no(
           "This home shares its key with a remote signer. Create a new home with 'adn init'.");
     }

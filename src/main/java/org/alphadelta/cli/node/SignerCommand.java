@@ -105,7 +105,7 @@ public final class SignerCommand extends CommandGroup {
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
       HomeFiles.findHomeSigning(config)
           .ifPresent(state -> printRecoveryAdviceIfNeeded(layout, state.readHistory()));
-      String owner = config.hasSigner() ? "signer" : "home";
+      String owner = config.hasSeparateSigner() ? "signer" : "home";
       Table table = new Table().row("owner", "the " + owner + " has the signing state");
       print(report.addRowsTo(table), new Report(owner, report.toJson()));
       return report.hasDamage() ? ExitCode.SAFETY_STOP : ExitCode.DONE;

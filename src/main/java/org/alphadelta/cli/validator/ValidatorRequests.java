@@ -75,7 +75,7 @@ final class ValidatorRequests {
               .hex();
       NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home()), context());
       printNote("The new key is " + key + ". Save these on another machine:");
-      if (config.hasSigner()) {
+      if (config.hasSeparateSigner()) {
         printNote("  its file and signer.conf, which 'adn signer add-key' has named");
         return key;
       }

@@ -81,7 +81,7 @@ public record NodeConfig(HomeLayout home, Settings settings) {
       throw OperatorError.usage(
           home + " is not a machine of a cluster. Run 'adn cluster init' first.");
     }
-    if (!hasSigner()) {
+    if (!hasSeparateSigner()) {
       throw OperatorError.usage(
           "adn.cluster.addresses needs a validator with a signer, because machines with copies of a key would sign twice. Set adn.signer.built-in or adn.signer.link-key, or run 'adn cluster leave'.");
     }
@@ -97,8 +97,8 @@ public record NodeConfig(HomeLayout home, Settings settings) {
                     "one of the names in adn.cluster.addresses"));
   }
 
-  /** Returns whether this node is a validator whose key and signing state belong to a signer. */
-  public boolean hasSigner() {
+  /** Returns whether this node is a validator whose signer has a directory of its own. */
+  public boolean hasSeparateSigner() {
     return hasRemoteSigner() || hasBuiltInSigner();
   }
 
@@ -114,9 +114,9 @@ public record NodeConfig(HomeLayout home, Settings settings) {
         && !hasRemoteSigner();
   }
 
-  /** Returns the validator's key file or, with a signer, the file of its public keys. */
+  /** Returns the validator's key file or, with a separate signer, the file of its public keys. */
   public Path validatorFile() {
-    return hasSigner() ? PublicKeyFile.pathFor(home.validatorKey()) : home.validatorKey();
+    return hasSeparateSigner() ? PublicKeyFile.pathFor(home.validatorKey()) : home.validatorKey();
   }
 
   /** Returns the file of the key that identifies the node to its peers. */

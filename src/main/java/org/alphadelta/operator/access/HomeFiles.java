@@ -183,7 +183,7 @@ public final class HomeFiles {
 
   /** Returns the signing state, or empty unless it is in this home's {@code signing/}. */
   public static Optional<HomeSigning> findHomeSigning(NodeConfig config) {
-    boolean owns = config.role() == NodeConfig.NodeRole.VALIDATOR && !config.hasSigner();
+    boolean owns = config.role() == NodeConfig.NodeRole.VALIDATOR && !config.hasSeparateSigner();
     return config
         .home()
         .validatorId()
@@ -261,14 +261,14 @@ public final class HomeFiles {
    */
   public static List<PublicKey> readPublicKeys(NodeConfig config) throws KeyFileException {
     List<PublicKey> known = config.home().validatorKeyFiles().readPublicKeys();
-    return known.isEmpty() && config.hasSigner()
+    return known.isEmpty() && config.hasSeparateSigner()
         ? PublicKeyFile.read(config.validatorFile())
         : known;
   }
 
   /** Returns the validator's identity, wherever its private key is. Fails like the above. */
   public static ValidatorId readValidatorId(NodeConfig config) throws KeyFileException {
-    return config.hasSigner()
+    return config.hasSeparateSigner()
         ? new ValidatorId(readSignerPublicKeys(config).getFirst())
         : readValidatorKeys(config).identity();
   }

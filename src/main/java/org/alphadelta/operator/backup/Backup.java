@@ -62,7 +62,7 @@ public record Backup(Disk disk, HomeLayout home, BackupManifest.Origin origin, H
     }
     if (origin.remoteSigner()) {
       throw OperatorError.usage(
-          "A node with a signer needs no ticket. Leave out --move-to, and restore the backup on the new machine. If the home has a folder signer/, move that too, and leave no copy.");
+          "A node with a remote signer or a folder signer/ needs no ticket. Leave out --move-to, and restore the backup on the new machine. If the home has a folder signer/, move that too, and leave no copy.");
     }
     hold.requireNoPendingMove();
     signingState().requireMaySign();

@@ -85,12 +85,12 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     linkKey.ifPresent(key -> values.put(RemoteSignerKeys.LINK_KEY.key(), key));
     if (etcd.isPresent()) {
       values.put(RemoteSignerKeys.BUILT_IN.key(), "true");
-    } else if (!config.hasSigner()
+    } else if (!config.hasSeparateSigner()
         && LOOPBACKS.contains(config.settings().get(RemoteSignerKeys.HOST))) {
       values.put(RemoteSignerKeys.HOST.key(), listen.host());
     }
     NodeConfig formed = HomeFiles.loadConfig(config.home(), values, context);
-    if (formed.hasRemoteSigner() == etcd.isPresent() || !formed.hasSigner()) {
+    if (formed.hasRemoteSigner() == etcd.isPresent() || !formed.hasSeparateSigner()) {
       throw OperatorError.usage(
           formed.hasRemoteSigner()
               ? "--etcd is for a built-in signer, but this validator has a remote one. Leave it out, and use 'adn signer add' for several signers."

@@ -79,7 +79,7 @@ public record FounderApplication(FoundingFile founding, Path home, CommandContex
     if (config.role() == NodeConfig.NodeRole.OBSERVER) {
       throw OperatorError.usage(home + " has no validator key. Create a home without --observer.");
     }
-    if (config.hasSigner()) {
+    if (config.hasSeparateSigner()) {
       throw OperatorError.usage(
           "The key of "
               + home

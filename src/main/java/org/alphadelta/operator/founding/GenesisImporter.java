@@ -124,7 +124,7 @@ public final class GenesisImporter {
       Optional<HomeSigning> own = HomeFiles.findHomeSigning(config);
       Optional<SignedAttestation> attestation =
           own.isPresent() ? startSigning(config, own.get(), pair, attests) : Optional.empty();
-      if (config.hasSigner()) {
+      if (config.hasSeparateSigner()) {
         var unused =
             new HomeStates.Stubs(disk, existing, validator.orElseThrow())
                 .tryCreate(pair.id(), false);
@@ -132,7 +132,7 @@ public final class GenesisImporter {
       if (config.hasBuiltInSigner() && !isOfUpgrade(pair)) {
         Approvals.recordCommand(
             SignerHome.of(existing.builtInSigner()), Permission.forGenesis(pair.id()));
-      } else if (attests && config.hasSigner()) {
+      } else if (attests && config.hasSeparateSigner()) {
         shell.printNote(
             "note: the node will ask its signer to attest this genesis, which needs the approval of the signer's operator.");
       }

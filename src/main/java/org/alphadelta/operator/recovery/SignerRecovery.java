@@ -113,7 +113,7 @@ public final class SignerRecovery {
     }
     SigningHold.of(layout).requireRestoreFinished();
     NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(request.home()), context);
-    if (config.hasSigner()) {
+    if (config.hasSeparateSigner()) {
       return new Result(
           List.of(),
           "Nothing is needed here, because the remote signer owns the signing state. If the signer has lost it, run this command on the signer's directory.");

@@ -182,7 +182,7 @@ public final class FinalStop {
         heads =
             heads.isEmpty() || stored.stream().anyMatch(one -> one.height() > 0) ? stored : heads;
       }
-      return new Result(new StopReport(ends, config.hasSigner()), heads);
+      return new Result(new StopReport(ends, config.hasSeparateSigner()), heads);
     }
   }
 

@@ -49,7 +49,9 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
         .findFirst();
   }
 
-  /** Returns why the validator never signs on a chain again. A home with a signer can stop too. */
+  /**
+   * Returns why the validator never signs on a chain again. The home can stop without its signer.
+   */
   public Optional<DisabledReason> findDisabledReason(ChainId chain) {
     return signer
         .flatMap(remote -> remote.permanentRefusalReason(chain))
