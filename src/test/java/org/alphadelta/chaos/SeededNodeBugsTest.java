@@ -141,9 +141,9 @@ class SeededNodeBugsTest {
             "reports = { node = v1, condition = chain-stalled, names = [v2] }")),
     VOTE_NOT_RESENT(
         "node.voting.GovernorDuties",
-        "sendIfDue(chain, new Payload.CastVote(vote.proposal(), vote.ballot()))",
-        "{ if (!BUG) @; }",
-        crashes("VOTE", "kill at sync journal")),
+        "sendIfDue(chain, new Payload.CastVote(id, vote.ballot()))",
+        "if (!BUG) @",
+        crashes("VOTE", "kill at sync")),
     DECIDED_TWICE(
         "node.voting.Ratifier",
         "journal .state() .newOutcomeEvents(",
@@ -159,10 +159,10 @@ class SeededNodeBugsTest {
         "!governor || upgrade.isMainnetHandover()",
         "@ != BUG",
         trial(ALONE + "operations = [{ does = upgrade }, { does = upgrade }]")),
-    ONE_STATE_TAKEN_FOR_BOTH(
-        "node.swap.SigningFiles",
-        "origin.mustHaveStates(upgrade.target())",
-        "BUG ? environment.disk().exists(environment.home().signState(upgrade.target().chain(ChainKind.ALPHA), validator)) : @",
+    INTERRUPTED_COMMIT_NOT_FINISHED(
+        "signer.store.FileStateStore",
+        "content.unfinished().forEach(this::writeChain);",
+        "if (!BUG) @",
         crashes("HANDOVER", "kill at sync signing/.*state.new")),
     LEFTOVER_KEPT(
         "storage.disk.AtomicFile",

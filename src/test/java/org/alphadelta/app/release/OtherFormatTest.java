@@ -12,10 +12,17 @@ import org.alphadelta.app.HomeTree;
 import org.alphadelta.app.disk.BackupScene;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.backup.StoredBackup;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.signer.store.HomeSigning;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FormatFile;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.SigningHistory;
+import org.alphadelta.storage.signing.SigningOrigin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +68,11 @@ class OtherFormatTest extends BackupScene {
 
   @Test
   void onlyAStartOrARestoreClosesAHomeToTheReleaseBefore() throws IOException {
+    HomeLayout layout = new HomeLayout(old);
+    ValidatorId validator = layout.validatorId().orElseThrow();
+    SigningHistory history = HomeFiles.homeSigning(new FileDisk(), layout, validator).readHistory();
+    HomeSigning.forget(new FileDisk(), layout);
+    new SigningOrigin(new FileDisk(), layout, validator).write(history); // as that release kept it
     Path format = Files.writeString(old.resolve("format"), "3\n");
     backUp();
     assertThat(format).hasContent("3");
