@@ -160,7 +160,12 @@ class ConversionTest {
     assertRefused(
         (long) FreeSpaceCheck.SPARE_MIB << 20,
         error -> assertThat(((OperatorError) error).exitCode()).isEqualTo(ExitCode.NO_ROOM));
-    TestFiles.flipBit(TestFiles.first(blocks(), ".sst"), 100);
+    // A compaction may have left a table that no longer counts.
+    for (String table : new FileDisk().list(blocks(), name -> name.endsWith(".sst"))) {
+      if (Files.size(blocks().resolve(table)) > 100) {
+        TestFiles.flipBit(blocks().resolve(table), 100);
+      }
+    }
     assertRefused(Long.MAX_VALUE, error -> assertThat(error).isInstanceOf(StoreDamage.class));
   }
 
