@@ -1387,8 +1387,8 @@ def wire_fields(data: Any) -> dict[int, Any]:
 
 def read_home(home: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()) -> None:
     """Verifies journal/ and signing/journal.anchor of a home."""
-    if (home / "format").is_file() and (home / "format").read_bytes().strip() not in (b"3", b"4", b"5", b"6", b"7"):
-        report.file("unknown", home / "format", 0, "another version of adn wrote this home; this script reads formats 3 to 7")
+    if (home / "format").is_file() and (home / "format").read_bytes().strip() not in (b"3", b"4", b"5", b"6", b"7", b"8"):
+        report.file("unknown", home / "format", 0, "another version of adn wrote this home; this script reads formats 3 to 8")
         return
     check = JournalCheck(report, checkpoints, read_anchor(home / "signing" / "journal.anchor", report))
     directory = home / "journal"

@@ -266,8 +266,8 @@ class SeededNodeBugsTest {
     // The one rule of signers that share an etcd.
     SHARED_CHAIN_NOT_COMPARED(
         "signer.store.SharedStateStore",
-        "expected.put(name, Optional.ofNullable(known.stored().get(name)));",
-        "if (!BUG) @",
+        "chains.stream().map(values::chainName)",
+        "@.filter(any -> !BUG)",
         cluster("")),
     SHARED_READ_NOT_CONFIRMED(
         "signer.store.SharedStateStore",
@@ -281,13 +281,13 @@ class SeededNodeBugsTest {
         cluster("")),
     SHARED_UNKNOWN_OUTCOME_IS_SUCCESS(
         "signer.store.SharedStateStore",
-        "call(() -> register.commit(values.statePrefix(), expected, written));",
-        "call(() -> { try { return register.commit(values.statePrefix(), expected, written); } catch (Register.Unavailable e) { if (BUG) return Optional.empty(); throw e; } });",
+        "call(() -> register.commit(values.statePrefix(), expected, written, admission()));",
+        "call(() -> { try { return register.commit(values.statePrefix(), expected, written, admission()); } catch (Register.Unavailable e) { if (BUG) return Optional.empty(); throw e; } });",
         cluster("faults = [{ does = etcd-late-writes, node = v1, during = 1, for = 10s }]")),
     SHARED_FLOOR_NOT_CHECKED(
         "signer.store.SharedStateStore",
-        "&& (isFloorBroken ||",
-        "&& !BUG @",
+        "private boolean isBelowFloor(Snapshot found) {",
+        "@ if (BUG) return false;",
         trial(CLUSTER + "operations = [{ does = lose-etcd, node = v1, snapshot = true }]")),
     SHARED_FLOOR_NOT_STORED(
         "signer.store.SharedStateStore",

@@ -105,10 +105,13 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
   /** Waits until at least {@code wanted} members know a leader, and returns whether all do. */
   public boolean awaitHealthy(IntSupplier wanted) {
     try (Register etcd = EtcdRegister.connect(EtcdAccess.read(folder))) {
-      if (!Waiting.until(PATIENCE, POLL, () -> etcd.inspect().healthy() >= wanted.getAsInt())) {
+      if (!Waiting.until(
+          PATIENCE,
+          POLL,
+          () -> etcd.inspect(Register.Admission.ANY).healthy() >= wanted.getAsInt())) {
         throw new MissionFailed("etcd has not started; see " + logs.apply(names.getFirst()));
       }
-      return etcd.inspect().healthy() == names.size();
+      return etcd.inspect(Register.Admission.ANY).healthy() == names.size();
     }
   }
 

@@ -18,6 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
+import org.alphadelta.protocol.wire.Admission;
+import org.alphadelta.signer.etcd.MemberList;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
 
 /**
@@ -144,13 +147,32 @@ public final class SimulatedEtcd implements Etcd, Register {
   }
 
   @Override
-  public Map<String, Bytes> read(String prefix) {
-    return call(() -> select(prefix));
+  public Map<String, Bytes> read(String prefix, Admission admission) {
+    Map<String, Bytes> found = call(() -> select(prefix));
+    requireAdmitted(admission, found);
+    return found;
+  }
+
+  private void requireAdmitted(Admission admission, Map<String, Bytes> found) {
+    if (!admission.admits(list(), found)) {
+      throw new Unavailable("the simulated etcd is another one", Unavailable.Kind.FOREIGN);
+    }
+  }
+
+  private MemberList list() {
+    return new MemberList(
+        "1",
+        IntStream.range(0, size)
+            .mapToObj(at -> new MemberList.Member("" + at, "e" + at, List.of(), List.of(), false))
+            .toList());
   }
 
   @Override
   public Optional<Map<String, Bytes>> commit(
-      String prefix, Map<String, Optional<Bytes>> expected, Map<String, Bytes> writes) {
+      String prefix,
+      Map<String, Optional<Bytes>> expected,
+      Map<String, Bytes> writes,
+      Admission admission) {
     Supplier<Optional<Map<String, Bytes>>> transaction =
         () -> {
           if (!expected.entrySet().stream()
@@ -173,7 +195,9 @@ public final class SimulatedEtcd implements Etcd, Register {
               }));
       throw giveUpAt(giveUpMillis);
     }
-    return call(transaction);
+    Optional<Map<String, Bytes>> changed = call(transaction);
+    requireAdmitted(admission, changed.orElse(Map.of()));
+    return changed;
   }
 
   private Map<String, Bytes> select(String prefix) {
@@ -236,12 +260,25 @@ public final class SimulatedEtcd implements Etcd, Register {
   }
 
   @Override
-  public Members inspect() {
-    return new Members(
-        size,
-        hasLeader() ? listRunning().size() : 0,
+  public MemberStates inspect(Admission admission) {
+    List<Integer> working = hasLeader() ? listRunning() : List.of();
+    return new MemberStates(
+        IntStream.range(0, size)
+            .mapToObj(
+                at ->
+                    new MemberStates.Member(
+                        "e" + at,
+                        working.contains(at) ? MemberStates.State.WORKS : MemberStates.State.SILENT,
+                        working.contains(at) && at == leader))
+            .toList(),
+        working.isEmpty() ? Optional.empty() : Optional.of(list()),
         values.values().stream().mapToLong(Bytes::length).sum(),
         QUOTA_BYTES);
+  }
+
+  @Override
+  public void moveLeader() {
+    leader = listRunning().stream().filter(at -> at != leader).findFirst().orElse(leader);
   }
 
   /** All clients share this object, and none has anything to release. */

@@ -30,7 +30,7 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
-import org.alphadelta.signer.etcd.Register;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.state.ValidatorState;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
@@ -141,10 +141,16 @@ public final class SignerCommand extends CommandGroup {
       } else {
         printRecoveryAdviceIfNeeded(remote.layout(), state.history());
       }
+      record EtcdMembers(
+          int total,
+          int healthy,
+          long usedBytes,
+          long quotaBytes,
+          List<MemberStates.Member> each) {}
       record Etcd(
           String signer,
           List<ValidatorState.ListedSigner> signers,
-          Register.Members members,
+          EtcdMembers members,
           Optional<String> obstacle) {}
       record Report(
           PublicKey linkKey,
@@ -162,24 +168,32 @@ public final class SignerCommand extends CommandGroup {
           .attestations()
           .forEach(one -> entries.add(new SigningFolder.Attested(remote.root(), one)));
       SigningReport signed = new SigningReport(entries);
+      Optional<MemberStates> members =
+          name.isPresent() ? Optional.of(new StateSharing(remote).inspectEtcd()) : Optional.empty();
       Report report =
           new Report(
               remote.readLinkKey().publicKey(),
               remote.readSettings().publicKeys(),
               state.requests().size(),
-              name.map(
-                  own ->
+              members.map(
+                  all ->
                       new Etcd(
-                          own, state.signers(), new StateSharing(remote).inspectEtcd(), obstacle)),
+                          name.orElseThrow(),
+                          state.signers(),
+                          new EtcdMembers(
+                              all.total(),
+                              all.healthy(),
+                              all.usedBytes(),
+                              all.quotaBytes(),
+                              all.each()),
+                          obstacle)),
               signed.toJson());
       Table table =
           new Table()
               .row("link key", report.linkKey().hex())
               .rows("key", Json.mapList(report.keys(), PublicKey::hex))
               .row("requests", report.awaitingApproval() + " awaiting approval");
-      report
-          .etcd()
-          .ifPresent(etcd -> addEtcdRows(table, etcd.signer(), etcd.signers(), etcd.members()));
+      members.ifPresent(all -> addEtcdRows(table, name.orElseThrow(), state.signers(), all));
       print(signed.addRowsTo(table), report);
       if (signed.hasDamage()) {
         return ExitCode.SAFETY_STOP;
@@ -188,12 +202,17 @@ public final class SignerCommand extends CommandGroup {
     }
 
     private static void addEtcdRows(
-        Table table, String own, List<ValidatorState.ListedSigner> signers, Register.Members etcd) {
+        Table table, String own, List<ValidatorState.ListedSigner> signers, MemberStates etcd) {
       table.row(
           "etcd",
           lenientFormat(
               "%s of %s members work; %s of %s MiB are used",
               etcd.healthy(), etcd.total(), etcd.usedBytes() >> 20, etcd.quotaBytes() >> 20));
+      for (MemberStates.Member one : etcd.each()) {
+        table.row(
+            "member",
+            one.name() + " " + one.state().phrase() + (one.isLeader() ? ", and leads" : ""));
+      }
       for (ValidatorState.ListedSigner one : signers) {
         table.row(
             "signer",

@@ -51,7 +51,7 @@ public enum ConditionCode implements Labeled {
       0,
       3,
       "cluster.md#etcd-has-gone-back-in-time",
-      "etcd is empty, or has an older signing state than a signer has seen. The validator is suspended.",
+      "etcd is empty, has an older signing state than a signer has seen, or was founded anew or forced. Nothing is signed through it.",
       "Stop all signers, and run 'adn signer recover' at each."),
   ETCD_AWAY(
       CRITICAL,
@@ -325,8 +325,8 @@ public enum ConditionCode implements Labeled {
       10,
       0,
       "cluster.md#a-member-is-lost",
-      "A member of etcd does not answer, or knows no leader. The loss of another may stop the signing.",
-      "Start or replace that member, and restart no other host until then. If it has moved, give the signers its new address."),
+      "A member of etcd is silent, slow or without a vote. The loss of another may stop the signing.",
+      "Start or replace that member, and restart no other host until then."),
   ETCD_SLOW(
       WARNING,
       15,

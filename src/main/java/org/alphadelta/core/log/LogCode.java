@@ -235,6 +235,8 @@ public enum LogCode {
       MANY,
       "In the signer's log: etcd is away, forged or has gone back in time. Names its addresses."),
   SIGNER_ETCD_USABLE(INFO, MANY, "In the signer's log: it can use etcd again."),
+  SIGNER_ETCD_LEADER_MOVED(
+      WARN, MANY, "In the signer's log: it has asked a slow leader of etcd to hand over."),
   SIGNER_SUSPENDED(
       ERROR,
       MANY,

@@ -379,7 +379,8 @@ public final class SignerRecovery {
 
   /** A signer's directory was converted when its state was opened. */
   private void confirmAndConvert(StateOwner owner, String warning) {
-    confirmation.accept(warning);
+    confirmation.accept(
+        owner.store().findRecoveryWarning().map(risk -> risk + " ").orElse("") + warning);
     if (owner.nodeLock().isPresent()) {
       HomeFiles.convert(owner.home(), context.shell());
     }

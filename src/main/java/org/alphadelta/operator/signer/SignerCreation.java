@@ -30,6 +30,7 @@ import org.alphadelta.signer.state.StateMaintenance;
 import org.alphadelta.signer.state.StateStore;
 import org.alphadelta.signer.store.HeldKey;
 import org.alphadelta.signer.store.HomeSigning;
+import org.alphadelta.signer.store.SharedName;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.SignerSettings;
 import org.alphadelta.signer.store.StateSharing;
@@ -81,14 +82,14 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
    */
   public List<String> createSibling(String name, Path target) throws IOException {
     SignerSettings settings = home.readSettings();
-    new StateSharing(home).listSigner(name);
+    SharedName listed = new StateSharing(home).listSigner(name, shell.random());
     SignerHome created = SignerHome.of(target);
     SyncedFiles.createPrivateDirectory(target);
     copyFiles(home.root().resolve("keys"), target.resolve("keys"));
     EtcdAccess.read(home.etcdFolder()).copyTo(created.etcdFolder());
     new StateSharing(home).copyFloorTo(created);
     // The settings come last, because they mark the directory as complete.
-    created.write(settings.withSharedAs(Optional.of(name)));
+    created.write(settings.withSharedName(Optional.of(listed)));
     return settings.keys().stream()
         .map(HeldKey::source)
         .filter(key -> !(key instanceof HeldKey.InFile in) || in.file().isAbsolute())

@@ -58,22 +58,38 @@ public record EtcdAccess(Path folder, List<URI> endpoints) {
     return new EtcdAccess(folder, endpoints);
   }
 
-  /** Whoever can answer in etcd's place can make two signers sign twice, hence TLS. */
+  /** Returns this access with the voters' own addresses before those of the folder. */
+  public EtcdAccess withVotersOf(MemberList list) {
+    Stream<URI> advertised =
+        list.voters().stream()
+            .flatMap(voter -> voter.clientUrls().stream())
+            .flatMap(url -> parseUrl(url).stream())
+            .filter(url -> isSecure(url) == isSecure(endpoints.getFirst()));
+    return new EtcdAccess(
+        folder, Stream.concat(advertised, endpoints.stream()).distinct().toList());
+  }
+
   private static URI parseEndpoint(Path file, String line) {
-    Optional<URI> url = Optional.empty();
-    try {
-      url = Optional.of(URI.create(line)).filter(one -> one.getHost() != null);
-    } catch (IllegalArgumentException malformed) {
-      // The message below covers it.
-    }
-    return url.filter(
-            one -> isSecure(one) || ("http".equals(one.getScheme()) && isLoopback(one.getHost())))
+    return parseUrl(line)
         .orElseThrow(
             () ->
                 OperatorError.usage(
                     file.toString(),
                     "'" + line + "'",
                     "https://HOST:PORT, or http:// with a loopback address"));
+  }
+
+  /** Whoever can answer in etcd's place can make two signers sign twice, hence TLS. */
+  private static Optional<URI> parseUrl(String text) {
+    try {
+      return Optional.of(URI.create(text))
+          .filter(url -> url.getHost() != null)
+          .filter(
+              url ->
+                  isSecure(url) || ("http".equals(url.getScheme()) && isLoopback(url.getHost())));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
   }
 
   private static boolean isSecure(URI endpoint) {

@@ -1,5 +1,6 @@
 package org.alphadelta.signer.etcd;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -13,26 +14,53 @@ import org.alphadelta.core.condition.Expiry;
  * <p>Whoever controls the register can break those promises, and can store any bytes.
  */
 public interface Register extends AutoCloseable {
+  /** A call that takes longer than this is slow. */
+  Duration SLOW = Duration.ofMillis(250);
+
+  /** Decides whether an answer may be used. It is called on other threads. */
+  interface Admission {
+    Admission ANY = (list, found) -> true;
+
+    /**
+     * @param list that of the member that has answered
+     * @param found the values in the answer, of which a successful commit has none
+     */
+    boolean admits(MemberList list, Map<String, Bytes> found);
+  }
+
   /**
-   * Returns all values whose names begin with a prefix.
+   * Returns all values whose names begin with a prefix. Through a fault of etcd, they can be stale.
    *
-   * @throws Unavailable if there is no answer
+   * @throws Unavailable if there is no admitted answer
    */
-  Map<String, Bytes> read(String prefix);
+  Map<String, Bytes> read(String prefix, Admission admission);
 
   /**
    * Stores the writes if each expected value has exactly that content. Without writes, this only
-   * confirms the contents.
+   * confirms the contents, and is a read.
    *
    * @param expected maps the name of a value that must be absent to empty
-   * @return empty if the comparison has held, and otherwise the result of {@link #read}
+   * @return empty if the comparison has held, and otherwise the values with the prefix
    * @throws Unavailable if the outcome is unknown. The writes may still take effect, also later.
    */
   Optional<Map<String, Bytes>> commit(
-      String prefix, Map<String, Optional<Bytes>> expected, Map<String, Bytes> writes);
+      String prefix,
+      Map<String, Optional<Bytes>> expected,
+      Map<String, Bytes> writes,
+      Admission admission);
 
-  /** Asks each member about itself. One that does not answer counts as unhealthy. */
-  Members inspect();
+  /** Gives each member a read. This does not fail if they are away. */
+  MemberStates inspect(Admission admission);
+
+  /**
+   * Asks the leader that {@link #inspect} has found to hand over to another member that works.
+   *
+   * @throws Unavailable if the outcome is unknown
+   */
+  void moveLeader();
+
+  /** Lets later calls also go to these voters. Does not block. */
+  default void learnMembers(MemberList known) {}
 
   /**
    * Returns the end of the certificates that this client has loaded, if it has any. Does not block.
@@ -44,33 +72,32 @@ public interface Register extends AutoCloseable {
   @Override
   void close();
 
-  /**
-   * The servers behind a register.
-   *
-   * @param healthy those that answer, and know a leader
-   * @param usedBytes the size of the database of the fullest member
-   * @param quotaBytes the size at which that member takes no more writes, or 0 if it is unknown
-   */
-  record Members(int total, int healthy, long usedBytes, long quotaBytes) {}
-
   /** A call has no result. The message may name addresses, so it is only for the operator. */
   final class Unavailable extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private final boolean isFull;
+    /** Why there is no result. */
+    public enum Kind {
+      AWAY,
+      /** The register works, but has no space for a write. */
+      FULL,
+      /** Only members that are not admitted have answered. */
+      FOREIGN
+    }
+
+    private final Kind kind;
 
     public Unavailable(String reason) {
-      this(reason, false);
+      this(reason, Kind.AWAY);
     }
 
-    public Unavailable(String reason, boolean isFull) {
+    public Unavailable(String reason, Kind kind) {
       super(reason, null, false, false);
-      this.isFull = isFull;
+      this.kind = kind;
     }
 
-    /** Returns whether the register works, but has no space for a write. */
-    public boolean isFull() {
-      return isFull;
+    public Kind kind() {
+      return kind;
     }
   }
 }

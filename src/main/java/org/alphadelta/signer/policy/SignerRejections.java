@@ -3,6 +3,8 @@ package org.alphadelta.signer.policy;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -19,7 +21,7 @@ import org.alphadelta.protocol.governance.ChangeRejections;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.wire.Endpoint;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.signer.etcd.Register;
+import org.alphadelta.signer.etcd.MemberStates;
 
 /** The reasons for which the signer refuses a request, apart from those of the signing state. */
 public final class SignerRejections {
@@ -183,10 +185,10 @@ public final class SignerRejections {
   public static Rejection etcdFull() {
     return Rejection.of(
         ConditionCode.ETCD_NEAR_QUOTA.label(),
-        "etcd has reached its quota, so the signer signs nothing. Compact and defragment it, and disarm its alarm.");
+        "etcd has reached its quota, so the signer signs nothing. See docs/runbooks/cluster.md#etcd-is-near-its-quota.");
   }
 
-  public static Rejection etcdNearQuota(Register.Members members) {
+  public static Rejection etcdNearQuota(MemberStates members) {
     return Rejection.of(
         ConditionCode.ETCD_NEAR_QUOTA.label(),
         lenientFormat(
@@ -199,10 +201,43 @@ public final class SignerRejections {
         "etcd answers after more than " + limit.toMillis() + " ms.");
   }
 
-  public static Rejection etcdMemberLost(Register.Members members) {
+  /** Returns empty if all members work, and they are not just two. */
+  public static Optional<Rejection> etcdMemberLost(MemberStates members) {
+    List<String> faults =
+        members.each().stream()
+            .filter(one -> one.state() != MemberStates.State.WORKS)
+            .map(one -> one.name() + " " + one.state().phrase())
+            .toList();
+    if (faults.isEmpty() && members.total() != 2) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Rejection.of(
+            ConditionCode.ETCD_MEMBER_LOST.label(),
+            faults.isEmpty()
+                ? "etcd has only 2 members, and needs both."
+                : lenientFormat(
+                    "%s of etcd's %s members work: %s.",
+                    members.total() - faults.size(), members.total(), String.join(", ", faults))));
+  }
+
+  public static Rejection etcdMembersUnknown() {
     return Rejection.of(
-        ConditionCode.ETCD_MEMBER_LOST.label(),
-        lenientFormat("%s of etcd's %s members work.", members.healthy(), members.total()));
+        ConditionCode.ETCD_MEMBER_LOST.label(), "it is unknown which members of etcd work.");
+  }
+
+  public static Rejection etcdForeign() {
+    return Rejection.of(
+        ConditionCode.ETCD_ROLLED_BACK.label(),
+        "The etcd that answers was founded anew or forced, so the signer signs nothing. Stop it, and start a majority of the old members. If they are lost, stop all signers and run 'adn signer recover' at each.");
+  }
+
+  public static Rejection unlisted(String signer) {
+    return Rejection.of(
+        "signer-unlisted",
+        "Signer "
+            + signer
+            + " was removed or replaced, so it signs nothing. Wipe it. If that was a mistake, add it again from a signer that stays.");
   }
 
   public static Rejection mayHaveSigned(GenesisPairId pair) {

@@ -131,7 +131,7 @@ public final class SigningService implements AutoCloseable {
     this.trustsNode = network.isEmpty();
     this.etcd =
         store instanceof SharedStateStore shared
-            ? Optional.of(new EtcdWatch(home.readSettings().sharedAs().orElseThrow(), home, shared))
+            ? Optional.of(new EtcdWatch(home, shared))
             : Optional.empty();
     this.home = home;
     this.store = store;

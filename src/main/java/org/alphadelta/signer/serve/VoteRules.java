@@ -29,6 +29,9 @@ record VoteRules(StateTransaction state, ApprovalRules approvals) {
   /** Returns why a vote is not signed, or else records it. */
   Optional<Rejection> recordOrRefuse(
       Permission permission, boolean isAutomatic, RefusalLog refusals) {
+    if (!isAutomatic) {
+      state.cancelLateWrites();
+    }
     Permission.Vote vote = permission.vote().orElseThrow();
     Optional<Permission> earlier = findSignedNoOrAbstain(vote.subject());
     if (earlier.flatMap(Permission::vote).equals(permission.vote())) {
@@ -62,6 +65,7 @@ record VoteRules(StateTransaction state, ApprovalRules approvals) {
 
   /** Returns the code {@link SignerMessage.Refused#REVOKED}, or else why a Yes may be signed. */
   Rejection revokeYes(SignerMessage.RevokeYes asked) {
+    state.cancelLateWrites();
     Hash yes = Permission.yesId(asked.chain(), asked.proposal());
     if (approvals.isSigned(yes)) {
       return SignerRejections.yesSigned();

@@ -38,6 +38,16 @@ public interface StateStore extends AutoCloseable {
    */
   boolean commit(Reads reads, Writes writes);
 
+  /** Returns whether a commit that has thrown {@link Busy} can still take effect later. */
+  default boolean mayWriteLate() {
+    return false;
+  }
+
+  /** Returns what an operator must rule out before this store's state is recovered. */
+  default Optional<String> findRecoveryWarning() {
+    return Optional.empty();
+  }
+
   @Override
   void close();
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.alphadelta.core.chain.ChainId;
-import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.guard.GuardState;
 
 /**
@@ -21,7 +20,7 @@ import org.alphadelta.signer.guard.GuardState;
  */
 public final class StateTransaction {
   /** Each lost attempt means that another decision has made progress. */
-  static final int MAX_ATTEMPTS = 32;
+  public static final int MAX_ATTEMPTS = 32;
 
   private final StateStore store;
   private final Map<ChainId, Optional<GuardState>> readChains = new LinkedHashMap<>();
@@ -29,6 +28,8 @@ public final class StateTransaction {
   private final List<Runnable> effects = new ArrayList<>();
   private Optional<ValidatorState> readValidator = Optional.empty();
   private Optional<ValidatorState> nextValidator = Optional.empty();
+
+  private boolean cancelsLateWrites;
 
   private StateTransaction(StateStore store) {
     this.store = store;
@@ -55,7 +56,12 @@ public final class StateTransaction {
   /** Like {@link #run}, for an operator's command. Fails with exit code 13 if the store is busy. */
   public static <T> T runCommand(StateStore store, Function<StateTransaction, T> decision) {
     try {
-      return run(store, decision);
+      return run(
+          store,
+          state -> {
+            state.cancelLateWrites();
+            return decision.apply(state);
+          });
     } catch (StateStore.Busy busy) {
       throw busy.toOperatorError();
     }
@@ -80,16 +86,6 @@ public final class StateTransaction {
     put(validator().edit(change));
   }
 
-  /** Lists a signer, in place of any of its name. Returns false if the list is full. */
-  public boolean tryList(ValidatorState.ListedSigner signer) {
-    ValidatorState next = validator().edit(draft -> draft.signers.put(signer.name(), signer));
-    boolean fits = next.signers().size() <= SignerMessage.MAX_SIGNERS;
-    if (fits) {
-      put(next);
-    }
-    return fits;
-  }
-
   public void put(ValidatorState next) {
     nextValidator = next.equals(validatorAsRead()) ? Optional.empty() : Optional.of(next);
   }
@@ -100,6 +96,14 @@ public final class StateTransaction {
     } else {
       nextChains.put(next.chain(), next);
     }
+  }
+
+  /**
+   * Stores the validator's state even if it has not changed. An operator's decision must do so, or
+   * else the write of an earlier one, whose outcome is unknown, could still override it.
+   */
+  public void cancelLateWrites() {
+    cancelsLateWrites = store.mayWriteLate();
   }
 
   /** Runs a side effect, such as a log line, only if this attempt is committed. */
@@ -117,6 +121,9 @@ public final class StateTransaction {
   }
 
   private boolean commit() {
+    if (cancelsLateWrites) {
+      nextValidator = Optional.of(validator());
+    }
     return (readValidator.isEmpty() && readChains.isEmpty())
         || store.commit(
             new StateStore.Reads(validatorAsRead(), readChains),

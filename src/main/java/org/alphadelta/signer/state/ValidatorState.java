@@ -114,6 +114,10 @@ public record ValidatorState(
     return new SigningHistory(validator, origin);
   }
 
+  public boolean lists(String signer) {
+    return signers.stream().anyMatch(one -> one.name().equals(signer));
+  }
+
   public boolean maySignBlocks() {
     return !stopped && history().knowsAllSignatures();
   }

@@ -28,6 +28,7 @@ import org.alphadelta.storage.disk.StoreDamage;
  */
 final class FloorFile {
   private static final int MAX_BYTES = ValidatorState.MAX_BYTES;
+  private static final int MAX_ENTRIES = (FileMessage.MAX_CHAINS + 2) * (ValueParts.MAX_PARTS + 1);
 
   /** A value as etcd stores it. */
   @Encoded(name = "signer floor value", maxBytes = MAX_BYTES)
@@ -42,7 +43,7 @@ final class FloorFile {
   @Encoded(name = "signer floor", maxBytes = MAX_BYTES)
   record Content(
       @Field(1) long sequence,
-      @Field(value = 2, max = FileMessage.MAX_CHAINS + 1) List<Entry> entries,
+      @Field(value = 2, max = MAX_ENTRIES) List<Entry> entries,
       @Field(3) boolean isBroken)
       implements Canonical {
     static final Codec<Content> CODEC = Codec.of(Content.class);
@@ -75,7 +76,7 @@ final class FloorFile {
   }
 
   /** Returns empty if this signer has never seen a shared state. */
-  Optional<SharedValues.Snapshot> read(SharedValues values) {
+  Optional<Snapshot> read(SharedValues values) {
     return values.decode(
         newest.entries().stream().collect(Collectors.toMap(Entry::name, Entry::stored)),
         Optional.empty());
@@ -86,11 +87,12 @@ final class FloorFile {
   }
 
   /** Stores a floor durably, unless it is the stored one. */
-  void write(SharedValues.Snapshot floor, boolean isBroken) {
+  void write(Snapshot floor, boolean isBroken) {
     List<Entry> entries =
         floor
             .values()
-            .map(value -> new Entry(value.name(), value.stored()))
+            .flatMap(value -> value.stored().entrySet().stream())
+            .map(one -> new Entry(one.getKey(), one.getValue()))
             .sorted(Comparator.comparing(Entry::name))
             .toList();
     if (!entries.equals(newest.entries()) || isBroken != newest.isBroken()) {

@@ -88,12 +88,18 @@ final class SharedFiles {
       Bytes piece = file.slice(at, Math.min(file.length(), at + PIECE_BYTES));
       String name = copy + at;
       var unused =
-          store.register().commit(name, Map.of(), Map.of(name, store.values().seal(name, piece)));
+          store
+              .register()
+              .commit(
+                  name,
+                  Map.of(),
+                  Map.of(name, store.values().seal(name, piece)),
+                  store.admission());
     }
   }
 
   private Optional<Bytes> download(String prefix) {
-    Map<String, Bytes> stored = store.register().read(prefix);
+    Map<String, Bytes> stored = store.register().read(prefix, store.admission());
     return stored.keySet().stream()
         .filter(name -> name.endsWith("/0"))
         .sorted()

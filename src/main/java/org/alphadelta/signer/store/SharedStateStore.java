@@ -6,21 +6,27 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.guard.GuardState;
 import org.alphadelta.signer.policy.SignerRejections;
 import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.state.StateTransaction;
 import org.alphadelta.signer.state.ValidatorState;
-import org.alphadelta.signer.store.SharedValues.Snapshot;
+import org.alphadelta.signer.store.SharedValues.Change;
 import org.alphadelta.storage.disk.HomeLock;
 
 /**
@@ -30,12 +36,11 @@ import org.alphadelta.storage.disk.HomeLock;
  * <p>One call is made at a time, so each result can be judged by the floor from before the call.
  * The raised floor is on disk before the call returns.
  *
- * <p>When the register is away, forged or below the floor, the store has an <i>obstacle</i>. Every
- * use then fails at once with {@link Busy}, until {@link #refresh} finds that it is over.
+ * <p>When the register is away, foreign, forged or below the floor, or does not list this signer,
+ * the store has an <i>obstacle</i>. Every use then fails at once with {@link Busy}, until {@link
+ * #refresh} finds that it is over.
  */
 public final class SharedStateStore implements StateStore {
-  /** A call that takes longer than this is slow. */
-  static final Duration SLOW = Duration.ofMillis(250);
 
   /** How long a slow call or a refused write is reported. */
   private static final Duration MEMORY = Duration.ofSeconds(10);
@@ -43,6 +48,7 @@ public final class SharedStateStore implements StateStore {
   private final Register register;
   private final SharedValues values;
   private final FloorFile floorFile;
+  private final SharedName self;
 
   /** Empty in a command that runs beside the signer, and so must leave the floor's file to it. */
   private final Optional<HomeLock> directoryLock;
@@ -54,18 +60,25 @@ public final class SharedStateStore implements StateStore {
   private volatile Optional<Busy> obstacle = Optional.empty();
   private volatile Optional<Long> callBeganMillis = Optional.empty();
   private volatile Optional<Long> lastSlowMillis = Optional.empty();
+  private final AtomicLong slowCalls = new AtomicLong();
   private volatile Optional<Long> lastFullMillis = Optional.empty();
 
   /** Takes over the register and the lock, and reads the state. That may leave an obstacle. */
-  public SharedStateStore(
-      Register register, SharedValues values, FloorFile floorFile, Optional<HomeLock> lock) {
+  SharedStateStore(Register register, SignerHome home, Optional<HomeLock> lock) {
     this.register = register;
-    this.values = values;
-    this.floorFile = floorFile;
+    this.self = home.readSettings().sharedName().orElseThrow();
+    this.values = home.sharedValues();
+    this.floorFile = new FloorFile(home);
     this.floor = floorFile.read(values);
     this.isFloorBroken = floorFile.isBroken();
     this.directoryLock = lock;
+    floor.flatMap(all -> all.roster().etcd()).ifPresent(register::learnMembers);
     refresh();
+  }
+
+  @Override
+  public boolean mayWriteLate() {
+    return true;
   }
 
   /** Does not block. */
@@ -96,25 +109,61 @@ public final class SharedStateStore implements StateStore {
       return known.validator().state().equals(reads.validator())
           && reads.chains().entrySet().stream()
               .allMatch(read -> known.chain(read.getKey()).equals(read.getValue()))
-          && compareAndWrite(known, reads, writes);
+          && compareAndWrite(
+              known,
+              reads.chains().keySet(),
+              new Change(writes.validator(), Optional.empty(), writes.chains()),
+              known.isCut());
     } finally {
       calling.unlock();
     }
   }
 
-  private boolean compareAndWrite(Snapshot known, Reads reads, Writes writes) {
-    Map<String, Optional<Bytes>> expected = new LinkedHashMap<>();
-    expected.put(values.validatorName(), Optional.of(known.validator().stored()));
-    for (ChainId chain : reads.chains().keySet()) {
-      String name = values.chainName(chain);
-      expected.put(name, Optional.ofNullable(known.stored().get(name)));
+  /**
+   * Changes the roster, and with it the list of signers. Once that list has no signer of release
+   * 0.5.0, the validator's value is cut into parts. That release compares the value in each of its
+   * transactions and cannot read the new form, so it signs nothing past that point.
+   *
+   * @param edit returns the next state and roster. It runs again if they have changed meanwhile.
+   */
+  void changeRoster(Function<Snapshot, Listing> edit) {
+    calling.lock();
+    try {
+      for (int attempt = 0; attempt < StateTransaction.MAX_ATTEMPTS; attempt++) {
+        Snapshot known = requireSnapshot();
+        Listing next = edit.apply(known);
+        Roster roster = next.roster().withoutUnlisted(next.validator());
+        boolean isCut = known.isCut() || roster.hasAllOf(next.validator());
+        var change =
+            new Change(
+                isCut == known.isCut() && next.validator().equals(known.validator().state())
+                    ? Optional.empty()
+                    : Optional.of(next.validator()),
+                roster.equals(known.roster()) ? Optional.empty() : Optional.of(roster),
+                List.of());
+        if ((change.validator().isEmpty() && change.roster().isEmpty())
+            || compareAndWrite(known, Set.of(), change, isCut)) {
+          return;
+        }
+      }
+      throw new Busy("The signer's state keeps changing.");
+    } finally {
+      calling.unlock();
     }
-    Map<String, Bytes> written = values.encode(writes, known.incarnation(), Optional.of(known));
-    Optional<Map<String, Bytes>> changed =
-        call(() -> register.commit(values.statePrefix(), expected, written));
+  }
+
+  /** The two values that say who takes part. */
+  record Listing(ValidatorState validator, Roster roster) {}
+
+  private boolean compareAndWrite(
+      Snapshot known, Set<ChainId> chains, Change change, boolean isCut) {
+    Map<String, Bytes> written =
+        values.encode(change, known.incarnation(), Optional.of(known), isCut);
+    Optional<Map<String, Bytes>> changed = send(known, chains, written);
     if (changed.isPresent()) {
       adopt(changed.get());
-      return false;
+      // A commit that was sent to two members may have failed on its own write.
+      return !written.isEmpty() && changed.get().entrySet().containsAll(written.entrySet());
     }
     if (!written.isEmpty()) {
       Map<String, Bytes> stored = new HashMap<>(known.stored());
@@ -124,11 +173,22 @@ public final class SharedStateStore implements StateStore {
     return true;
   }
 
+  /** Stores values if the validator's state, the roster and these chains are still as known. */
+  private Optional<Map<String, Bytes>> send(
+      Snapshot known, Set<ChainId> chains, Map<String, Bytes> written) {
+    Map<String, Optional<Bytes>> expected = new LinkedHashMap<>();
+    Stream.concat(
+            Stream.of(values.validatorName(), values.rosterName()),
+            chains.stream().map(values::chainName))
+        .forEach(name -> expected.put(name, Optional.ofNullable(known.stored().get(name))));
+    return call(() -> register.commit(values.statePrefix(), expected, written, admission()));
+  }
+
   /** Reads the whole state again. That ends an obstacle which is over, or finds a new one. */
   void refresh() {
     calling.lock();
     try {
-      adopt(call(() -> register.read(values.statePrefix())));
+      adopt(call(() -> register.read(values.statePrefix(), admission())));
     } catch (Busy unusable) {
       recordObstacle(unusable);
     } finally {
@@ -137,27 +197,63 @@ public final class SharedStateStore implements StateStore {
   }
 
   private void adopt(Map<String, Bytes> stored) {
-    if (!stored.containsKey(values.validatorName())) {
-      throw recordObstacle(new Busy(SignerRejections.etcdEmpty()));
+    Snapshot found = decode(stored);
+    if (isBelowFloor(found) && !isFloorBroken) {
+      // A read can be stale. The answer to a write cannot, whether or not its comparison holds.
+      found = suspend(found, found.chains().keySet()).map(this::decode).orElse(found);
     }
-    Snapshot found =
-        values
-            .decode(stored, floor)
-            .filter(Snapshot::isComplete)
-            .orElseThrow(() -> recordObstacle(new Busy(SignerRejections.etcdForged())));
-    if (floor.isPresent()
-        && !(found.succeeds(floor.get()) && found.coversSignaturesOf(floor.get()))
-        && (isFloorBroken || !found.continues(floor.get()))) {
-      storeFloor(floor.get(), true);
+    if (isBelowFloor(found)) {
+      storeFloor(floor.orElseThrow(), true);
       Busy refusal = recordObstacle(new Busy(SignerRejections.etcdRolledBack()));
-      suspendOtherSigners(found);
+      // A signer that was down may have a lower floor. If this write fails, a refresh repeats it.
+      if (found.validator().state().suspension().isEmpty()) {
+        var unused = suspend(found, Set.of());
+      }
       throw refusal;
     }
     storeFloor(found, false);
+    found.roster().etcd().ifPresent(register::learnMembers);
+    if (!found.lists(self)) {
+      throw recordObstacle(new Busy(SignerRejections.unlisted(self.name())));
+    }
     if (obstacle.isPresent()) {
       obstacle = Optional.empty();
       LogCode.SIGNER_ETCD_USABLE.log("the signing state in etcd is usable again");
     }
+  }
+
+  private Snapshot decode(Map<String, Bytes> stored) {
+    if (!stored.containsKey(values.validatorName())) {
+      throw recordObstacle(new Busy(SignerRejections.etcdEmpty()));
+    }
+    return values
+        .decode(stored, floor)
+        .filter(Snapshot::isComplete)
+        .orElseThrow(() -> recordObstacle(new Busy(SignerRejections.etcdForged())));
+  }
+
+  /** Other signers can raise the counters of a restored state, so its content is checked too. */
+  private boolean isBelowFloor(Snapshot found) {
+    return floor
+        .filter(
+            own ->
+                !found.keepsFinalDecisionsOf(own)
+                    || !found.coversSignaturesOf(own)
+                    || (found.incarnation() <= own.incarnation()
+                        && (isFloorBroken || !found.continues(own))))
+        .isPresent();
+  }
+
+  /** Suspends all signers, unless a compared value has changed. Then it returns the new values. */
+  private Optional<Map<String, Bytes>> suspend(Snapshot old, Set<ChainId> compared) {
+    ValidatorState state = old.validator().state();
+    ValidatorState next =
+        state.suspension().isEmpty()
+            ? state.suspendedAsOld(SignerRejections.etcdRolledBack())
+            : state;
+    var change = new Change(Optional.of(next), Optional.empty(), List.of());
+    return send(
+        old, compared, values.encode(change, old.incarnation(), Optional.of(old), old.isCut()));
   }
 
   private void storeFloor(Snapshot next, boolean isBroken) {
@@ -166,37 +262,71 @@ public final class SharedStateStore implements StateStore {
     isFloorBroken = isBroken;
   }
 
-  /** A signer that was down may have a lower floor. If this write fails, a refresh repeats it. */
-  private void suspendOtherSigners(Snapshot old) {
-    ValidatorState state = old.validator().state();
-    if (state.suspension().isEmpty()) {
-      Writes suspension =
-          new Writes(
-              Optional.of(state.suspendedAsOld(SignerRejections.etcdRolledBack())), List.of());
-      var unused =
-          call(
-              () ->
-                  register.commit(
-                      values.statePrefix(),
-                      Map.of(values.validatorName(), Optional.of(old.validator().stored())),
-                      values.encode(suspension, old.incarnation(), Optional.of(old))));
-    }
-  }
-
   private <T> T call(Supplier<T> request) {
     callBeganMillis = Optional.of(clock.millis());
     try {
       return request.get();
     } catch (Register.Unavailable failure) {
-      if (failure.isFull()) {
+      if (failure.kind() == Register.Unavailable.Kind.FULL) {
         lastFullMillis = Optional.of(clock.millis());
         throw new Busy(SignerRejections.etcdFull());
       }
-      throw recordObstacle(new Busy(SignerRejections.etcdAway(), failure));
+      throw recordObstacle(describe(failure));
     } finally {
-      lastSlowMillis = isCallSlow() ? Optional.of(clock.millis()) : lastSlowMillis;
+      if (isCallSlow()) {
+        lastSlowMillis = Optional.of(clock.millis());
+        slowCalls.incrementAndGet();
+      }
       callBeganMillis = Optional.empty();
     }
+  }
+
+  static Busy describe(Register.Unavailable failure) {
+    return new Busy(
+        switch (failure.kind()) {
+          case AWAY -> SignerRejections.etcdAway();
+          case FULL -> SignerRejections.etcdFull();
+          case FOREIGN -> SignerRejections.etcdForeign();
+        },
+        failure);
+  }
+
+  /** Returns which etcd may answer. */
+  Register.Admission admission() {
+    return values.admissionBy(floor);
+  }
+
+  /** Returns the roster that this signer has seen last, also during an obstacle. */
+  Roster lastRoster() {
+    return floor.map(Snapshot::roster).orElse(Roster.EMPTY);
+  }
+
+  /**
+   * Asks each member for a read, and records their list if it has changed. An etcd of release 0.5.0
+   * is recorded once all of its members have answered.
+   */
+  MemberStates inspectAndFollow() {
+    Roster before = lastRoster();
+    MemberStates members = register.inspect(admission());
+    members
+        .list()
+        .filter(list -> before.etcd().isPresent() || members.healthy() == members.total())
+        .ifPresent(
+            list ->
+                changeRoster(
+                    known ->
+                        new Listing(
+                            known.validator().state(),
+                            // Another signer may have recorded a later list meanwhile.
+                            known.roster().etcd().equals(before.etcd())
+                                ? known.roster().with(list)
+                                : known.roster())));
+    return members;
+  }
+
+  /** Returns how many calls have been slow so far. */
+  long countSlowCalls() {
+    return slowCalls.get();
   }
 
   private Busy recordObstacle(Busy found) {
@@ -223,7 +353,9 @@ public final class SharedStateStore implements StateStore {
   }
 
   private boolean isCallSlow() {
-    return callBeganMillis.filter(began -> clock.millis() - began > SLOW.toMillis()).isPresent();
+    return callBeganMillis
+        .filter(began -> clock.millis() - began > Register.SLOW.toMillis())
+        .isPresent();
   }
 
   private boolean isRecent(Optional<Long> millis) {

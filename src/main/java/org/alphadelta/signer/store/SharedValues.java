@@ -2,14 +2,16 @@ package org.alphadelta.signer.store;
 
 import com.google.common.collect.Maps;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Sha256;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
@@ -18,11 +20,11 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.MacKey;
-import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.signer.etcd.MemberList;
+import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.guard.GuardState;
-import org.alphadelta.signer.policy.Permission;
-import org.alphadelta.signer.state.StateStore;
 import org.alphadelta.signer.state.ValidatorState;
+import org.alphadelta.signer.store.Snapshot.Value;
 
 /**
  * The names and the encoding of a validator's values in etcd. A stored value is an HMAC-SHA-256
@@ -31,102 +33,27 @@ import org.alphadelta.signer.state.ValidatorState;
  */
 final class SharedValues {
   private static final int MAC_BYTES = 32;
-  private static final Codec<ValidatorState> VALIDATOR = Codec.of(ValidatorState.class);
-  private static final Codec<GuardState> CHAIN = Codec.of(GuardState.class);
+
+  /** Names a part that is not stored. */
+  private static final Hash EMPTY = Sha256.plain(Bytes.EMPTY);
 
   /**
    * The content of a value of the signing state.
    *
    * @param incarnation rises whenever an operator replaces the whole state, as a recovery does
    * @param counter rises with each write within an incarnation, so no content ever returns
+   * @param state the whole state, or its first piece ({@link ValueParts})
+   * @param parts the hashes of the other pieces, which are stored under the value's name and their
+   *     number, without a MAC
    */
   @Encoded(name = "signer shared value", maxBytes = ValidatorState.MAX_BYTES)
-  record Counted(@Field(1) long incarnation, @Field(2) long counter, @Field(3) Bytes state)
+  record Counted(
+      @Field(1) long incarnation,
+      @Field(2) long counter,
+      @Field(3) Bytes state,
+      @Field(value = 4, max = ValueParts.MAX_PARTS) List<Hash> parts)
       implements Canonical {
     static final Codec<Counted> CODEC = Codec.of(Counted.class);
-  }
-
-  /** An authentic value. {@code stored} is what etcd holds under its name. */
-  record Value<T>(String name, Bytes stored, long incarnation, long counter, T state) {
-    private boolean continues(Value<?> earlier) {
-      return name.equals(earlier.name)
-          && incarnation == earlier.incarnation
-          && (counter > earlier.counter || stored.equals(earlier.stored));
-    }
-  }
-
-  /**
-   * The authentic part of what one read has found.
-   *
-   * @param stored all that was found, by name
-   * @param chains those of the same incarnation as the validator's value
-   */
-  record Snapshot(
-      Map<String, Bytes> stored,
-      Value<ValidatorState> validator,
-      Map<ChainId, Value<GuardState>> chains) {
-    boolean isComplete() {
-      return chains.keySet().containsAll(validator.state().chains());
-    }
-
-    long incarnation() {
-      return validator.incarnation();
-    }
-
-    Stream<Value<?>> values() {
-      return Stream.concat(Stream.of(validator), chains.values().stream());
-    }
-
-    /** Returns whether this state is the floor, or can have followed from it by writes. */
-    boolean continues(Snapshot floor) {
-      return floor.values().allMatch(own -> values().anyMatch(one -> one.continues(own)));
-    }
-
-    /**
-     * Returns whether this is a later incarnation that has kept the floor's final decisions. It may
-     * have begun at a signer that was down when they were made, and no block would tell it of them.
-     */
-    boolean succeeds(Snapshot floor) {
-      ValidatorState now = validator.state();
-      ValidatorState before = floor.validator.state();
-      return incarnation() > floor.incarnation()
-          && (now.stopped() || !before.stopped())
-          && now.attestations().containsAll(before.attestations())
-          && before.signed().stream()
-              .filter(Permission::isAnyYes)
-              .allMatch(yes -> now.signed().stream().anyMatch(one -> one.id().equals(yes.id())));
-    }
-
-    /** Gives a draft all that {@link #succeeds} demands, and this state's keys and chains. */
-    void addFinalDecisionsTo(ValidatorState.Draft next) {
-      ValidatorState state = validator.state();
-      next.stopped |= state.stopped();
-      next.attestations.addAll(state.attestations());
-      state.signed().stream()
-          .filter(Permission::isAnyYes)
-          .forEach(yes -> next.signed.putIfAbsent(yes.id(), yes));
-      next.keys.addAll(state.keys());
-      state.chains().stream().filter(chains::containsKey).forEach(next.chains::add);
-    }
-
-    /** Returns whether each chain has kept the floor's last signature and last signable height. */
-    boolean coversSignaturesOf(Snapshot floor) {
-      return floor.chains.values().stream().map(Value::state).allMatch(this::covers);
-    }
-
-    private boolean covers(GuardState own) {
-      SignRecord now =
-          chain(own.chain())
-              .map(GuardState::record)
-              .orElseGet(() -> SignRecord.initial(own.chain(), own.record().validator()));
-      SignRecord merged = own.mergedWith(new GuardState(now, Optional.empty())).record();
-      return merged.lastHeight().equals(now.lastHeight())
-          && (own.record().last().isEmpty() || merged.watermark().equals(now.watermark()));
-    }
-
-    Optional<GuardState> chain(ChainId chain) {
-      return Optional.ofNullable(chains.get(chain)).map(Value::state);
-    }
   }
 
   private final ValidatorId validator;
@@ -148,6 +75,10 @@ final class SharedValues {
 
   String validatorName() {
     return statePrefix() + "validator";
+  }
+
+  String rosterName() {
+    return statePrefix() + "roster";
   }
 
   String chainName(ChainId chain) {
@@ -179,25 +110,102 @@ final class SharedValues {
     return key.computeMac(List.of(Bytes.utf8(name), content));
   }
 
-  /** Returns the stored form of the states that a commit writes, by name. */
-  Map<String, Bytes> encode(StateStore.Writes writes, long incarnation, Optional<Snapshot> before) {
+  /** The values that one transaction stores. */
+  record Change(
+      Optional<ValidatorState> validator, Optional<Roster> roster, List<GuardState> chains) {}
+
+  /**
+   * Returns the stored form of a change, by name. It leaves out the parts that stay as they are.
+   *
+   * @param before empty at the start of an incarnation
+   * @param isCut false while a signer of release 0.5.0 may read the values
+   */
+  Map<String, Bytes> encode(
+      Change change, long incarnation, Optional<Snapshot> before, boolean isCut) {
     Map<String, Bytes> encoded = new LinkedHashMap<>();
-    writes
+    change
         .validator()
+        .map(next -> isCut ? ValueParts.VALIDATOR.cut().apply(next) : List.of(next.canonical()))
         .ifPresent(
-            next ->
-                put(encoded, validatorName(), incarnation, before.map(Snapshot::validator), next));
-    for (GuardState next : writes.chains()) {
-      Optional<Value<GuardState>> last = before.map(all -> all.chains().get(next.chain()));
-      put(encoded, chainName(next.chain()), incarnation, last, next);
+            pieces ->
+                put(
+                    encoded,
+                    validatorName(),
+                    incarnation,
+                    before.map(Snapshot::validator),
+                    pieces));
+    change
+        .roster()
+        .map(ValueParts.ROSTER.cut())
+        .ifPresent(
+            pieces ->
+                put(
+                    encoded,
+                    rosterName(),
+                    incarnation,
+                    before.flatMap(Snapshot::storedRoster),
+                    pieces));
+    // Only a vote is frequent, and etcd allows a transaction no more than 128 writes.
+    boolean cutsChain = isCut && change.chains().size() == 1;
+    for (GuardState next : change.chains()) {
+      put(
+          encoded,
+          chainName(next.chain()),
+          incarnation,
+          before.map(all -> all.chains().get(next.chain())),
+          cutsChain ? ValueParts.CHAIN.cut().apply(next) : List.of(next.canonical()));
     }
     return encoded;
   }
 
-  private <T extends Canonical> void put(
-      Map<String, Bytes> encoded, String name, long incarnation, Optional<Value<T>> last, T next) {
-    long counter = last.map(Value::counter).orElse(0L) + 1;
-    encoded.put(name, seal(name, new Counted(incarnation, counter, next.canonical()).canonical()));
+  private <T> void put(
+      Map<String, Bytes> encoded,
+      String name,
+      long incarnation,
+      Optional<Value<T>> last,
+      List<Bytes> pieces) {
+    List<Hash> before = last.map(value -> value.head().parts()).orElse(List.of());
+    List<Hash> parts = pieces.stream().skip(1).map(Sha256::plain).toList();
+    long counter = last.map(value -> value.head().counter()).orElse(0L) + 1;
+    encoded.put(
+        name, seal(name, new Counted(incarnation, counter, pieces.getFirst(), parts).canonical()));
+    for (int i = 0; i < parts.size(); i++) {
+      if (!parts.get(i).equals(EMPTY)
+          && (i >= before.size() || !parts.get(i).equals(before.get(i)))) {
+        encoded.put(partName(name, i), pieces.get(i + 1));
+      }
+    }
+  }
+
+  private static String partName(String name, int index) {
+    return name + "/" + index;
+  }
+
+  /**
+   * Returns which etcd may answer: the one in the newest authentic roster. That is the floor's,
+   * unless the answer has a later one, as for a signer that was down while members were replaced.
+   */
+  Register.Admission admissionBy(Optional<Snapshot> floor) {
+    return (list, found) -> {
+      Optional<Snapshot> newest = floor;
+      Bytes roster = found.get(rosterName());
+      if (!admits(floor, list)
+          || (roster != null
+              && !floor
+                  .flatMap(Snapshot::storedRoster)
+                  .map(Value::storedHead)
+                  .equals(Optional.of(roster)))) {
+        newest =
+            decode(found, floor)
+                .filter(all -> floor.stream().allMatch(all::hasLaterRosterThan))
+                .or(() -> floor);
+      }
+      return admits(newest, list);
+    };
+  }
+
+  private static boolean admits(Optional<Snapshot> state, MemberList list) {
+    return state.stream().allMatch(all -> all.roster().admits(list));
   }
 
   /**
@@ -206,40 +214,63 @@ final class SharedValues {
    * @param known saves decoding the values that have not changed
    */
   Optional<Snapshot> decode(Map<String, Bytes> stored, Optional<Snapshot> known) {
-    return decode(stored, validatorName(), VALIDATOR, known.map(Snapshot::validator))
+    return decode(stored, validatorName(), ValueParts.VALIDATOR, known.map(Snapshot::validator))
         .map(
-            first -> new Snapshot(stored, first, decodeChains(stored, first.incarnation(), known)));
+            first -> {
+              long incarnation = first.head().incarnation();
+              return new Snapshot(
+                  stored,
+                  first,
+                  decode(
+                          stored,
+                          rosterName(),
+                          ValueParts.ROSTER,
+                          known.flatMap(Snapshot::storedRoster))
+                      .filter(roster -> roster.head().incarnation() == incarnation),
+                  decodeChains(stored, incarnation, known));
+            });
   }
 
   private Map<ChainId, Value<GuardState>> decodeChains(
       Map<String, Bytes> stored, long incarnation, Optional<Snapshot> known) {
     Map<String, Value<GuardState>> knownByName =
         Maps.uniqueIndex(known.map(all -> all.chains().values()).orElse(List.of()), Value::name);
+    int prefixLength = statePrefix().length();
+    List<String> others = List.of(validatorName(), rosterName());
     return stored.keySet().stream()
-        .filter(name -> !name.equals(validatorName()))
+        .filter(name -> !others.contains(name) && name.indexOf('/', prefixLength) < 0)
         .flatMap(
             name ->
-                decode(stored, name, CHAIN, Optional.ofNullable(knownByName.get(name))).stream())
-        .filter(value -> value.incarnation() == incarnation)
+                decode(stored, name, ValueParts.CHAIN, Optional.ofNullable(knownByName.get(name)))
+                    .stream())
+        .filter(value -> value.head().incarnation() == incarnation)
         .collect(Collectors.toMap(value -> value.state().chain(), value -> value));
   }
 
-  private <T> Optional<Value<T>> decode(
-      Map<String, Bytes> all, String name, Codec<T> codec, Optional<Value<T>> known) {
-    Bytes stored = all.getOrDefault(name, Bytes.EMPTY);
-    if (known.filter(value -> value.stored().equals(stored)).isPresent()) {
+  private <T extends Canonical> Optional<Value<T>> decode(
+      Map<String, Bytes> all, String name, ValueParts<T> parts, Optional<Value<T>> known) {
+    if (known.filter(value -> all.entrySet().containsAll(value.stored().entrySet())).isPresent()) {
       return known;
     }
-    return unseal(name, stored)
-        .flatMap(content -> Counted.CODEC.decode(content).toOptional())
-        .flatMap(
-            counted ->
-                codec
-                    .decode(counted.state())
-                    .toOptional()
-                    .map(
-                        state ->
-                            new Value<>(
-                                name, stored, counted.incarnation(), counted.counter(), state)));
+    Bytes sealed = all.getOrDefault(name, Bytes.EMPTY);
+    Optional<Counted> head =
+        unseal(name, sealed).flatMap(content -> Counted.CODEC.decode(content).toOptional());
+    if (head.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Bytes> stored = new HashMap<>(Map.of(name, sealed));
+    List<Bytes> pieces = new ArrayList<>(List.of(head.get().state()));
+    for (Hash hash : head.get().parts()) {
+      String partName = partName(name, pieces.size() - 1);
+      Bytes part = hash.equals(EMPTY) ? Bytes.EMPTY : all.getOrDefault(partName, Bytes.EMPTY);
+      if (!Sha256.plain(part).equals(hash)) {
+        return Optional.empty();
+      }
+      pieces.add(part);
+      if (part.length() > 0) {
+        stored.put(partName, part);
+      }
+    }
+    return parts.decode(pieces).map(state -> new Value<>(name, head.get(), stored, state));
   }
 }

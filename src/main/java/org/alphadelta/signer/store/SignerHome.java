@@ -143,6 +143,8 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     HomeLock lock = HomeLock.acquire(layout());
     try {
       requireMoveFinished();
+      // Release 0.5.0 would take the floor for an empty one, and recover without it.
+      new FormatFile(layout()).raiseToCurrent(disk);
       return open.apply(lock);
     } catch (RuntimeException refused) {
       lock.close();
@@ -175,9 +177,13 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   }
 
   SharedStateStore connect(Optional<HomeLock> directoryLock) {
-    SharedValues values = sharedValues();
-    FloorFile floor = new FloorFile(this);
-    return new SharedStateStore(openRegister(), values, floor, directoryLock);
+    Register register = openRegister();
+    try {
+      return new SharedStateStore(register, this, directoryLock);
+    } catch (RuntimeException unreadable) {
+      register.close();
+      throw unreadable;
+    }
   }
 
   private Register openRegister() {

@@ -20,9 +20,10 @@ import org.alphadelta.signer.SignerMessage;
  * The content of {@code signer.conf}.
  *
  * @param keys oldest first; the first is the validator's identity
- * @param sharedAs this signer's name, if it shares its state with others in etcd
+ * @param sharedName this signer's name, if it shares its state with others in etcd
  */
-public record SignerSettings(NetworkId network, List<HeldKey> keys, Optional<String> sharedAs) {
+public record SignerSettings(
+    NetworkId network, List<HeldKey> keys, Optional<SharedName> sharedName) {
   public SignerSettings(NetworkId network, List<HeldKey> keys) {
     this(network, keys, Optional.empty());
   }
@@ -45,10 +46,14 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys, Optional<Str
 
   public SignerSettings withKey(HeldKey next) {
     return new SignerSettings(
-        network, Stream.concat(keys.stream(), Stream.of(next)).toList(), sharedAs);
+        network, Stream.concat(keys.stream(), Stream.of(next)).toList(), sharedName);
   }
 
-  public SignerSettings withSharedAs(Optional<String> name) {
+  public Optional<String> sharedAs() {
+    return sharedName.map(SharedName::name);
+  }
+
+  public SignerSettings withSharedName(Optional<SharedName> name) {
     return new SignerSettings(network, keys, name);
   }
 
@@ -63,7 +68,10 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys, Optional<Str
                       new IllegalArgumentException("network must be one of " + NetworkId.labels())),
           config.getConfigList("keys").stream().map(SignerSettings::parseKey).toList(),
           config.hasPath("shared-as")
-              ? Optional.of(config.getString("shared-as"))
+              ? Optional.of(
+                  new SharedName(
+                      config.getString("shared-as"),
+                      config.hasPath("shared-id") ? config.getString("shared-id") : ""))
               : Optional.empty());
     } catch (ConfigException | IllegalArgumentException wrong) {
       throw OperatorError.usage(file + " is malformed: " + wrong.getMessage());
@@ -85,10 +93,17 @@ public record SignerSettings(NetworkId network, List<HeldKey> keys, Optional<Str
   String format() {
     return "# The keys of a remote signer, oldest first. Correct a path here if a file has moved.\n"
         + ("network = " + network + "\n")
-        + sharedAs.map(name -> "shared-as = " + ConfigUtil.quoteString(name) + "\n").orElse("")
+        + sharedName.map(SignerSettings::format).orElse("")
         + "keys = [\n"
         + keys.stream().map(key -> "  {\n" + format(key) + "  }\n").collect(Collectors.joining())
         + "]\n";
+  }
+
+  private static String format(SharedName shared) {
+    return ("shared-as = " + ConfigUtil.quoteString(shared.name()) + "\n")
+        + (shared.id().isEmpty()
+            ? ""
+            : "shared-id = " + ConfigUtil.quoteString(shared.id()) + "\n");
   }
 
   private static String format(HeldKey key) {

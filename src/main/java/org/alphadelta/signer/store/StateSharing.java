@@ -2,14 +2,19 @@ package org.alphadelta.signer.store;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
+import org.alphadelta.signer.etcd.MemberList;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.policy.SignerRejections;
 import org.alphadelta.signer.state.StateStore;
@@ -32,11 +37,11 @@ public record StateSharing(SignerHome home) {
   /** Fails unless etcd answers, and holds nothing of this validator. */
   public static void requireRoomIn(EtcdAccess etcd, ValidatorId validator) {
     try (Register register = EtcdRegister.connect(etcd)) {
-      if (!register.read(SharedValues.statePrefix(validator)).isEmpty()) {
+      if (!register.read(SharedValues.statePrefix(validator), Register.Admission.ANY).isEmpty()) {
         throw occupiedError(validator);
       }
     } catch (Register.Unavailable away) {
-      throw new StateStore.Busy(SignerRejections.etcdAway(), away).toOperatorError();
+      throw SharedStateStore.describe(away).toOperatorError();
     }
   }
 
@@ -71,7 +76,7 @@ public record StateSharing(SignerHome home) {
         throw occupiedError(settings.identity());
       }
       etcd.copyTo(home.etcdFolder());
-      home.write(settings.withSharedAs(Optional.of(name)));
+      home.write(settings.withSharedName(Optional.of(new SharedName(name, ""))));
       if (isFree) {
         shared.replaceState(files.readValidator(), files.readChains());
       }
@@ -90,9 +95,7 @@ public record StateSharing(SignerHome home) {
       // Only this very directory may repeat the move. An older copy of it would take an old state.
       AtomicFile token = new AtomicFile(home.disk(), home.layout().signing().resolve("leaving"));
       if (token.read(TOKEN_BYTES).isEmpty()) {
-        byte[] drawn = new byte[TOKEN_BYTES];
-        random.nextBytes(drawn);
-        token.replace(Bytes.of(drawn));
+        token.replace(drawToken(random));
       }
       Rejection moved =
           SignerRejections.movedToFiles(
@@ -107,7 +110,7 @@ public record StateSharing(SignerHome home) {
               whole.chains().forEach(state::put);
               return true;
             });
-        home.write(settings.withSharedAs(Optional.empty()));
+        home.write(settings.withSharedName(Optional.empty()));
         token.delete();
       }
     }
@@ -131,45 +134,98 @@ public record StateSharing(SignerHome home) {
         state.chains());
   }
 
-  /** Forgets a signer, so that no rotation waits for it. Returns false if it was not listed. */
+  /** Forgets a signer, which then signs nothing. Returns false if it was not listed. */
   public boolean forgetSigner(String name) {
-    try (StateStore store = home.openStateBesideSigner()) {
-      return StateTransaction.runCommand(
-          store,
-          state -> {
-            ValidatorState before = state.validator();
-            state.edit(next -> next.signers.remove(name));
-            return !state.validator().equals(before);
-          });
-    }
+    return withStore(
+        store -> {
+          if (home.readSettings().sharedAs().equals(Optional.of(name))) {
+            throw OperatorError.usage(
+                "This is signer " + name + " itself. Run the command at a signer that stays.");
+          }
+          boolean wasListed = store.readValidator().lists(name);
+          store.changeRoster(
+              known ->
+                  new SharedStateStore.Listing(
+                      known.validator().state().edit(next -> next.signers.remove(name)),
+                      known.roster()));
+          return wasListed;
+        });
   }
 
-  /** Lists a signer that has not run yet, so that a rotation waits for it. */
-  public void listSigner(String name) {
-    var listed = new ValidatorState.ListedSigner(name, home.readSettings().publicKeys());
-    try (StateStore store = home.openStateBesideSigner()) {
-      if (!StateTransaction.runCommand(store, state -> state.tryList(listed))) {
-        throw OperatorError.usage(
-            "A validator has at most "
-                + SignerMessage.MAX_SIGNERS
-                + " signers. Remove one first with 'adn signer leave NAME'.");
-      }
+  /**
+   * Lists a signer that has not run yet, so that a rotation waits for it. Any other of that name
+   * then signs nothing.
+   */
+  public SharedName listSigner(String name, SecureRandom random) {
+    var listed = new SharedName(name, drawToken(random).hex());
+    List<PublicKey> keys = home.readSettings().publicKeys();
+    return withStore(
+        store -> {
+          store.changeRoster(
+              known ->
+                  new SharedStateStore.Listing(
+                      withListed(
+                          known.validator().state().edit(next -> next.signers.remove(name)),
+                          name,
+                          keys),
+                      known.roster().with(listed)));
+          return listed;
+        });
+  }
+
+  /** Returns a state that lists a signer. Fails with exit code 2 if the list is full. */
+  static ValidatorState withListed(ValidatorState state, String name, List<PublicKey> keys) {
+    ValidatorState next =
+        state.edit(
+            draft -> draft.signers.putIfAbsent(name, new ValidatorState.ListedSigner(name, keys)));
+    if (next.signers().size() > SignerMessage.MAX_SIGNERS) {
+      throw OperatorError.usage(
+          "A validator has at most "
+              + SignerMessage.MAX_SIGNERS
+              + " signers. Remove one first with 'adn signer leave NAME'.");
     }
+    return next;
+  }
+
+  private static Bytes drawToken(SecureRandom random) {
+    byte[] drawn = new byte[TOKEN_BYTES];
+    random.nextBytes(drawn);
+    return Bytes.of(drawn);
   }
 
   /** Gives a new signer's directory the current shared state as its floor. */
   public void copyFloorTo(SignerHome other) {
-    try (SharedStateStore store = home.connect(Optional.empty())) {
-      new FloorFile(other).write(store.requireSnapshot(), false);
-    } catch (StateStore.Busy busy) {
-      throw busy.toOperatorError();
-    }
+    new FloorFile(other).write(withStore(SharedStateStore::requireSnapshot), false);
   }
 
-  /** Asks etcd's members about themselves. This does not fail if they are away. */
-  public Register.Members inspectEtcd() {
-    try (Register register = EtcdRegister.connect(EtcdAccess.read(home.etcdFolder()))) {
-      return register.inspect();
+  /**
+   * Records etcd's members now, as a running signer does within seconds, and returns their states.
+   */
+  public MemberStates followEtcd() {
+    return withStore(SharedStateStore::inspectAndFollow);
+  }
+
+  /** Gives each of etcd's members a read. This does not fail if they are away. */
+  public MemberStates inspectEtcd() {
+    return withStore(store -> store.register().inspect(store.admission()));
+  }
+
+  /** Returns the members that this signer has last seen recorded. It does not ask etcd. */
+  public Optional<MemberList> findRecordedEtcd() {
+    return new FloorFile(home).read(home.sharedValues()).flatMap(all -> all.roster().etcd());
+  }
+
+  /** Returns the signer's way to etcd, with the addresses of the recorded members. */
+  public EtcdAccess etcdAccess() {
+    EtcdAccess own = EtcdAccess.read(home.etcdFolder());
+    return withStore(store -> store.lastRoster().etcd()).map(own::withVotersOf).orElse(own);
+  }
+
+  private <T> T withStore(Function<SharedStateStore, T> use) {
+    try (SharedStateStore store = home.connect(Optional.empty())) {
+      return use.apply(store);
+    } catch (StateStore.Busy busy) {
+      throw busy.toOperatorError();
     }
   }
 }

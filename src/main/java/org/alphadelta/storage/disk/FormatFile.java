@@ -23,7 +23,7 @@ import org.alphadelta.core.OperatorError;
  */
 public record FormatFile(HomeLayout home) {
   /** The format that this build writes. */
-  public static final int CURRENT = 7;
+  public static final int CURRENT = 8;
 
   /** The first format in which a signing state has the file {@code signing/validator}. */
   public static final int SIGNER = 7;

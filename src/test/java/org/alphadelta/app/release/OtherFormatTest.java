@@ -91,10 +91,7 @@ class OtherFormatTest extends BackupScene {
     for (String command : commands) {
       Files.delete(home.resolve("format"));
       assertThat(refused(command, home, ExitCode.WRONG_BUILD)).contains("an older");
-      Files.writeString(
-          home.resolve("format"),
-          ((Files.exists(home.resolve("signer.conf")) ? FormatFile.SIGNER : FormatFile.CURRENT) + 1)
-              + "\n");
+      Files.writeString(home.resolve("format"), (FormatFile.CURRENT + 1) + "\n");
       assertThat(refused(command, home, ExitCode.WRONG_BUILD)).contains("a newer");
     }
   }

@@ -169,7 +169,7 @@ class ReleaseFixturesIT {
 
     signer.openState().close();
 
-    assertThat(signer.layout().formatFile()).hasContent(String.valueOf(FormatFile.SIGNER));
+    assertThat(signer.layout().formatFile()).hasContent(String.valueOf(FormatFile.CURRENT));
     assertThat(signer.root().resolve(PermissionFolders.REQUESTS)).doesNotExist();
     assertThat(type("signer approvals --home %s -o json", signer.root())).isEqualTo(approvals);
     SignerHome.View view = signer.readView();

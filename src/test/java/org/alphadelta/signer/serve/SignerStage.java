@@ -216,6 +216,11 @@ public final class SignerStage implements AutoCloseable {
                 parent)));
   }
 
+  /** Asks what a node asks first when its operator types a No. */
+  public static void revokeYes(SigningService service) {
+    service.revokeYes(new SignerMessage.RevokeYes(ALPHA, CERTIFICATE.proposal(), 1));
+  }
+
   public List<SignerLog.Event> events(Hash id) throws IOException {
     return new SignerLog(home)
         .readEntries().stream()

@@ -27,6 +27,7 @@ import org.alphadelta.signer.policy.Permission;
 import org.alphadelta.signer.serve.SignerStage;
 import org.alphadelta.signer.state.StateStore;
 import org.alphadelta.signer.state.ValidatorState;
+import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +55,7 @@ class EarlierFilesTest {
   void keepsItsStateAndApprovalsAndIsClosedToTheEarlierRelease() throws IOException {
     SignerHome home = unpack("signer");
     try (SignerStage signer = new SignerStage(home, home.openState())) {
-      assertThat(home.layout().formatFile()).hasContent("7");
+      assertThat(home.layout().formatFile()).hasContent(String.valueOf(FormatFile.CURRENT));
       assertThat(home.readState().attestations()).hasSize(1);
       assertThat(home.readState().remembered())
           .containsExactly(new ValidatorState.RememberedSince(ALPHA, 0));
@@ -81,7 +82,7 @@ class EarlierFilesTest {
       ValidatorState before = home.readState();
       hasFailed = watched.failsAt(step, () -> home.openState().close());
       if (Files.exists(FileStateStore.path(home))) {
-        assertThat(home.layout().formatFile()).hasContent("7");
+        assertThat(home.layout().formatFile()).hasContent(String.valueOf(FormatFile.CURRENT));
       }
       try (StateStore store = home.openState()) {
         assertThat(store.readValidator()).isEqualTo(before);
@@ -116,7 +117,7 @@ class EarlierFilesTest {
       assertThat(home.layout().formatFile()).hasContent("6");
     }
     new Cli().type(approve, home.root()).exitsWith(0);
-    assertThat(home.layout().formatFile()).hasContent("7");
+    assertThat(home.layout().formatFile()).hasContent(String.valueOf(FormatFile.CURRENT));
   }
 
   @Test

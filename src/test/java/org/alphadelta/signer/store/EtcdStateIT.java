@@ -19,6 +19,7 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.operator.cluster.EtcdSetup;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.state.StateStore;
 import org.junit.jupiter.api.AfterAll;
@@ -74,7 +75,8 @@ class EtcdStateIT extends StateStoreContract {
         assertThat(Waiting.until(PATIENCE, () -> refreshAndFindObstacle().isEmpty())).isTrue();
         commit(read(ALPHA), at(ALPHA, member + 1));
         assertThat(store.readChain(ALPHA)).contains(at(ALPHA, member + 1));
-        assertThat(((SharedStateStore) store).register().inspect().healthy()).isLessThan(3);
+        assertThat(((SharedStateStore) store).register().inspect(Register.Admission.ANY).healthy())
+            .isLessThan(3);
       } finally {
         etcd.setFrozen(member, false);
       }
@@ -102,6 +104,46 @@ class EtcdStateIT extends StateStoreContract {
     assertThat(refreshAndFindObstacle()).contains("etcd-rolled-back");
   }
 
+  /** etcd's usual rescue, while the other two members may be running beyond a partition. */
+  @Test
+  void aForcedMemberIsRefusedAndTheOthersAreUsed() throws IOException {
+    commit(read(ALPHA), at(ALPHA, 1));
+    Path settings = etcd.folder().resolve("e0/etcd.yml");
+    String before = Files.readString(settings);
+    etcd.close();
+    Files.writeString(settings, before + "force-new-cluster: true\n");
+    try {
+      etcd.start(0);
+      assertThat(
+              Waiting.until(
+                  PATIENCE, () -> refreshAndFindObstacle().equals(Optional.of("etcd-rolled-back"))))
+          .isTrue();
+      assertThatThrownBy(() -> commit(read(ALPHA), at(ALPHA, 2)))
+          .isInstanceOf(StateStore.Busy.class);
+
+      etcd.kill(0);
+      etcd.start(1);
+      etcd.start(2);
+      assertThat(Waiting.until(PATIENCE, () -> refreshAndFindObstacle().isEmpty())).isTrue();
+      assertThat(commit(read(ALPHA), at(ALPHA, 2))).isTrue();
+    } finally {
+      Files.writeString(settings, before);
+      etcd.wipe();
+    }
+  }
+
+  @Test
+  void theLeaderIsNamedAndCanBeMoved() {
+    Register register = ((SharedStateStore) store).register();
+    MemberStates before = register.inspect(Register.Admission.ANY);
+    assertThat(before.each()).map(MemberStates.Member::name).containsExactly("e0", "e1", "e2");
+    assertThat(before.quotaBytes()).isPositive();
+    register.moveLeader();
+    assertThat(register.inspect(Register.Admission.ANY).leader())
+        .isPresent()
+        .isNotEqualTo(before.leader());
+  }
+
   @Test
   void aClientOfAnotherAuthorityIsRefused() throws IOException {
     Path foreign = directory.resolve("foreign");
@@ -112,7 +154,8 @@ class EtcdStateIT extends StateStoreContract {
           etcd.folder().resolve(name), foreign.resolve(name), StandardCopyOption.REPLACE_EXISTING);
     }
     try (Register register = EtcdRegister.connect(EtcdAccess.read(foreign))) {
-      assertThatThrownBy(() -> register.read("adn/")).isInstanceOf(Register.Unavailable.class);
+      assertThatThrownBy(() -> register.read("adn/", Register.Admission.ANY))
+          .isInstanceOf(Register.Unavailable.class);
     }
   }
 }

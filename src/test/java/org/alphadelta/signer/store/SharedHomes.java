@@ -33,8 +33,19 @@ final class SharedHomes {
     } catch (IOException | KeyFileException e) {
       throw new AssertionError(e);
     }
-    home.write(SignerStage.settings().withSharedAs(Optional.of(name)));
+    home.write(SignerStage.settings().withSharedName(Optional.of(new SharedName(name, ""))));
     return home;
+  }
+
+  /** Lists a signer, as 'adn signer add' does. */
+  static void list(SignerHome at, Register register, SharedName added) {
+    new SharedStateStore(register, at, Optional.empty())
+        .changeRoster(
+            known ->
+                new SharedStateStore.Listing(
+                    StateSharing.withListed(
+                        known.validator().state(), added.name(), at.readSettings().publicKeys()),
+                    known.roster().with(added)));
   }
 
   static NewIncarnation openForRecovery(SignerHome home, Register register) {
@@ -49,10 +60,6 @@ final class SharedHomes {
   }
 
   static SharedStateStore open(SignerHome home, Register register) {
-    return new SharedStateStore(
-        register,
-        home.sharedValues(),
-        new FloorFile(home),
-        Optional.of(HomeLock.acquire(home.layout())));
+    return new SharedStateStore(register, home, Optional.of(HomeLock.acquire(home.layout())));
   }
 }

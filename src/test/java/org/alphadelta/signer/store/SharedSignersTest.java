@@ -15,7 +15,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,20 +26,13 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Expiry;
-import org.alphadelta.protocol.consensus.message.Position;
-import org.alphadelta.protocol.consensus.message.SigningStep;
-import org.alphadelta.protocol.consensus.message.Vote;
-import org.alphadelta.protocol.consensus.message.VoteType;
-import org.alphadelta.protocol.consensus.signing.SignRequest;
-import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.Application;
-import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.signer.SignerMessage;
-import org.alphadelta.signer.etcd.Register;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.guard.GuardState;
 import org.alphadelta.signer.policy.Approved;
 import org.alphadelta.signer.policy.Permission;
@@ -49,102 +41,10 @@ import org.alphadelta.signer.serve.SigningService;
 import org.alphadelta.signer.state.StateMaintenance;
 import org.alphadelta.signer.state.StateStore;
 import org.alphadelta.signer.state.ValidatorState;
-import org.alphadelta.storage.signing.Recovery;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two signers with directories of their own, and a register that fails or is in other hands. */
-class SharedSignersTest {
-  private static final String BUSY = SignerMessage.Refused.BUSY;
-  private static final String OTHER_CONTENT = "sign-other-content";
-  private static final String ROLLED_BACK = ConditionCode.ETCD_ROLLED_BACK.label();
-  private static final String FORGED = ConditionCode.ETCD_FORGED.label();
-  private static final SignerMessage.Sign YES = yes(0, TARGET, TARGET);
-  private static final SignerMessage.Sign NO =
-      transaction(1, new Payload.CastVote(CERTIFICATE.proposal(), Ballot.NO));
-
-  private final MemoryRegister register = new MemoryRegister();
-  @TempDir private Path directory;
-
-  /** A built-in signer. */
-  private SignerStage first;
-
-  /** A remote signer. */
-  private SignerStage second;
-
-  @BeforeEach
-  void start() throws IOException {
-    SignerHome home = SharedHomes.create(directory, "first");
-    try (StateStore store = SharedHomes.openForRecovery(home, register)) {
-      StateMaintenance.declareNeverSigned(store);
-    }
-    first = open(home);
-    first.approve(Permission.forGenesis(SOURCE.id()));
-    second = open(SharedHomes.create(directory, "second"));
-  }
-
-  @AfterEach
-  void stop() {
-    first.close();
-    second.close();
-  }
-
-  private SignerStage open(SignerHome home) {
-    return new SignerStage(home, SharedHomes.open(home, register), home.root().endsWith("first"));
-  }
-
-  private SignerStage restart(SignerStage signer) {
-    signer.close();
-    return open(signer.home);
-  }
-
-  private static String prevote(SignerStage signer, GenesisPair block) {
-    return prevote(signer, SOURCE.alpha().header(), block);
-  }
-
-  private static String prevote(SignerStage signer, GenesisHeader genesis, GenesisPair block) {
-    signer.service.syncCommitteeAndReturnState(
-        new SignerMessage.Recall(genesis, SOURCE.committee(), List.of(), Optional.empty()));
-    Vote vote = new Vote(VoteType.PREVOTE, 1, 0, Optional.of(block.id().alpha()), FIRST);
-    return SignerStage.code(
-        signer.service.sign(
-            new SignerMessage.SignConsensus(
-                genesis.chain(),
-                SignRequest.of(vote, Optional.empty(), List.of()),
-                Optional.empty())));
-  }
-
-  private static List<String> problems(SignerStage signer) {
-    return signer.service.pong().etcd().orElseThrow().problems().stream()
-        .map(SignerMessage.Refused::code)
-        .filter(code -> !code.equals(ConditionCode.ETCD_SLOW.label()))
-        .toList();
-  }
-
-  private static SignerMessage.Sign typed(SignerMessage.Sign request) {
-    return Records.with(request, "commandEndsMillis", Long.MAX_VALUE);
-  }
-
-  private void recoverAtFirst() {
-    first = recover(first);
-    second.service.poll();
-  }
-
-  /** Accepts the risk, as on a chain that waits for this validator. */
-  private SignerStage recover(SignerStage signer) {
-    signer.close();
-    try (StateStore store = SharedHomes.openForRecovery(signer.home, register)) {
-      Position start = new Position(1, 0, SigningStep.NONE);
-      StateMaintenance.recover(
-          store,
-          Recovery.beforeAnyUpgrade(Map.of(ALPHA, start, StateStoreContract.DELTA, start)),
-          List.of());
-    }
-    return open(signer.home);
-  }
-
+class SharedSignersTest extends TwoSigners {
   @Test
   void aVoteAtOneSignerBindsTheOther() {
     assertThat(List.of(prevote(first, TARGET), prevote(second, RIVAL), prevote(second, TARGET)))
@@ -352,10 +252,6 @@ class SharedSignersTest {
         .hasValueSatisfying(kept -> assertThat(kept.record().last()).isPresent());
   }
 
-  private SharedValues.Snapshot readShared() {
-    return first.home.sharedValues().decode(register.values, Optional.empty()).orElseThrow();
-  }
-
   private GuardState readAlpha() {
     return readShared().chain(ALPHA).orElseThrow();
   }
@@ -398,7 +294,7 @@ class SharedSignersTest {
   void nobodyElseCanInventAnApproval() throws IOException {
     SharedValues own = first.home.sharedValues();
     Permission permission = Permission.forGenesis(RIVAL.id());
-    SharedValues.Snapshot real = own.decode(register.values, Optional.empty()).orElseThrow();
+    Snapshot real = own.decode(register.values, Optional.empty()).orElseThrow();
     ValidatorState approved =
         real.validator()
             .state()
@@ -409,9 +305,10 @@ class SharedSignersTest {
     register.values.putAll(
         new SharedValues(new ValidatorId(FIRST), Actors.pair(8))
             .encode(
-                new StateStore.Writes(Optional.of(approved), List.of()),
+                new SharedValues.Change(Optional.of(approved), Optional.empty(), List.of()),
                 real.incarnation(),
-                Optional.of(real)));
+                Optional.of(real),
+                true));
     assertThat(prevote(first, TARGET)).isEqualTo(BUSY);
     assertThat(problems(first)).containsExactly(FORGED);
   }
@@ -449,7 +346,8 @@ class SharedSignersTest {
 
   @Test
   void reportsALostMemberAndAQuotaThatIsHalfUsed() {
-    register.members = new Register.Members(3, 2, 51, 100);
+    register.states = Map.of("b", MemberStates.State.SILENT);
+    register.usedBytes = 51;
     first.service.poll();
     assertThat(problems(first)).containsExactly("etcd-near-quota", "etcd-member-lost");
   }

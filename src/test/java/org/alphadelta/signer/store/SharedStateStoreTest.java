@@ -1,12 +1,17 @@
 package org.alphadelta.signer.store;
 
 import static org.alphadelta.signer.serve.SignerStage.ALPHA;
+import static org.alphadelta.signer.serve.SignerStage.CERTIFICATE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.protocol.consensus.signing.HeightMemory;
+import org.alphadelta.protocol.ledger.proof.CommitteeChange;
+import org.alphadelta.signer.guard.GuardState;
 import org.alphadelta.signer.state.StateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +26,24 @@ class SharedStateStoreTest extends StateStoreContract {
       SharedHomes.initialize(SharedHomes.create(directory, "s1"), register);
     }
     return SharedHomes.open(SignerHome.of(directory.resolve("s1")), register);
+  }
+
+  @Test
+  void aVoteSendsOnlyWhatHasChanged() {
+    var change =
+        Optional.of(
+            new CommitteeChange(
+                CERTIFICATE.activation(), CERTIFICATE.commit(), CERTIFICATE.stayers()));
+    var memory = HeightMemory.EMPTY.forHeightAfter(CERTIFICATE.commit());
+    commit(read(ALPHA), new GuardState(at(ALPHA, 1).record().with(memory), change));
+    int withAllParts = register.lastCommitBytes;
+
+    var next = new GuardState(at(ALPHA, 2).record().with(memory), change);
+    commit(read(ALPHA), next);
+    assertThat(register.lastCommitBytes)
+        .isLessThan(withAllParts - change.get().canonical().length());
+    reopen();
+    assertThat(store.readChain(ALPHA)).contains(next);
   }
 
   @Test

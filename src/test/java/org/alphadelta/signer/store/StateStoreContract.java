@@ -21,6 +21,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.guard.GuardState;
+import org.alphadelta.signer.serve.SignerStage;
 import org.alphadelta.signer.state.StateStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,11 +66,21 @@ abstract class StateStoreContract {
     return store.commit(reads, new StateStore.Writes(Optional.empty(), List.of(states)));
   }
 
-  boolean commit(StateStore.Reads reads, boolean stopped, GuardState... states) {
+  boolean commit(StateStore.Reads reads, boolean hasSecondKey, GuardState... states) {
     return store.commit(
         reads,
         new StateStore.Writes(
-            Optional.of(reads.validator().edit(next -> next.stopped = stopped)), List.of(states)));
+            Optional.of(
+                reads
+                    .validator()
+                    .edit(
+                        next -> {
+                          next.keys.clear();
+                          if (hasSecondKey) {
+                            next.keys.add(SignerStage.SECOND);
+                          }
+                        })),
+            List.of(states)));
   }
 
   @Test
@@ -88,7 +99,7 @@ abstract class StateStoreContract {
                     CERTIFICATE.activation(), CERTIFICATE.commit(), CERTIFICATE.stayers())));
     assertThat(commit(read(ALPHA, DELTA), true, split, at(DELTA, 2))).isTrue();
     reopen();
-    assertThat(store.readValidator().stopped()).isTrue();
+    assertThat(store.readValidator().keys()).containsExactly(SignerStage.SECOND);
     assertThat(store.readChain(ALPHA)).contains(split);
     assertThat(store.readChain(DELTA)).contains(at(DELTA, 2));
   }
@@ -101,7 +112,7 @@ abstract class StateStoreContract {
       assertThat(commit(stale)).isFalse();
       assertThat(commit(stale, true, at(DELTA, 9))).isFalse();
     }
-    assertThat(store.readValidator().stopped()).isFalse();
+    assertThat(store.readValidator().keys()).isEmpty();
     assertThat(store.readChain(DELTA)).isEmpty();
   }
 
@@ -123,7 +134,8 @@ abstract class StateStoreContract {
         GuardState next = at(ALPHA, round);
         boolean isOfChain = round % 2 == 0;
         Callable<Boolean> attempt =
-            () -> isOfChain ? commit(reads, next) : commit(reads, !reads.validator().stopped());
+            () ->
+                isOfChain ? commit(reads, next) : commit(reads, reads.validator().keys().isEmpty());
         assertThat(threads.invokeAll(Collections.nCopies(4, attempt)))
             .map(Future::resultNow)
             .containsOnlyOnce(true);

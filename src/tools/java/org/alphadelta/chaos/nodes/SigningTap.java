@@ -1,11 +1,13 @@
 package org.alphadelta.chaos.nodes;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.codec.Canonical;
@@ -28,7 +30,11 @@ final class SigningTap implements ClusterCalls.SignerTap {
 
   /** A value of etcd after its MAC, as docs/reference/formats.md describes it. */
   @Encoded(name = "tapped value", maxBytes = 64 << 20)
-  record Value(@Field(1) long incarnation, @Field(2) long counter, @Field(3) Bytes state)
+  record Value(
+      @Field(1) long incarnation,
+      @Field(2) long counter,
+      @Field(3) Bytes state,
+      @Field(value = 4, max = 3) List<Hash> parts)
       implements Canonical {}
 
   private record Call(SignerConnection end, long id) {}
@@ -45,7 +51,7 @@ final class SigningTap implements ClusterCalls.SignerTap {
   }
 
   void onStored(String name, Bytes stored) {
-    if (name.contains("/state/") && !name.endsWith("/validator")) {
+    if (name.matches(".*/state/[0-9a-f]+")) {
       Value value =
           Codec.of(Value.class).decode(stored.slice(MAC_BYTES, stored.length())).orThrow();
       SignRecord state = Codec.of(GuardState.class).decode(value.state()).orThrow().record();
