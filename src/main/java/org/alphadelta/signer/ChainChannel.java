@@ -224,6 +224,11 @@ public final class ChainChannel implements SignerChannel {
   }
 
   @Override
+  public boolean vouchesForSignatures() {
+    return session.filter(SignerChannels.Session::vouchesForSignatures).isPresent();
+  }
+
+  @Override
   public void reportChainLeft() {
     departure = Optional.of(readCommitteeChanges(0, Integer.MAX_VALUE));
     var unused = sendCommitteeExitProofIfDue();

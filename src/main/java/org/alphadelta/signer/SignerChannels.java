@@ -40,6 +40,11 @@ public final class SignerChannels {
      */
     CompletableFuture<SignerMessage> ask(SignerMessage request);
 
+    /** See {@link ChainChannel#vouchesForSignatures}. */
+    default boolean vouchesForSignatures() {
+      return false;
+    }
+
     /** Returns whether the signer has its state in etcd. */
     default boolean isShared() {
       return false;

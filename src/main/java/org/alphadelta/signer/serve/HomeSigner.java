@@ -82,6 +82,11 @@ public final class HomeSigner implements SignerChannels.Session, HomeStates, Aut
   }
 
   @Override
+  public boolean vouchesForSignatures() {
+    return true;
+  }
+
+  @Override
   public boolean tryCreate(GenesisPairId pair, boolean hasRun) {
     List<UpgradeCertificate> verified = new CertificateStore(state.disk(), state.home()).readAll();
     return StateTransaction.run(

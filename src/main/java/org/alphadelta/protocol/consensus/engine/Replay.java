@@ -117,6 +117,10 @@ final class Replay {
     if (lock.isPresent()) {
       logAndApply(height, new LogEntry.PolkaReceived(lock.get()));
     }
+    MessageProofs ownProofs =
+        signer.orElseThrow().vouchesForSignatures()
+            ? new MessageProofs(proofs.chain(), (key, message, signature) -> true)
+            : proofs;
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {
       if (height.own.contains(own)
@@ -124,7 +128,7 @@ final class Replay {
           || isReproposalWithoutPolka(height, own)) {
         continue;
       }
-      if (!acceptOrReportWithheld(proofs.checkOwnMessage(height, own))) {
+      if (!acceptOrReportWithheld(ownProofs.checkOwnMessage(height, own))) {
         continue;
       }
       if (own.position().height() == height.number && !height.isClosed()) {

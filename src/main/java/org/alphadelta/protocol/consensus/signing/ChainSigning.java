@@ -145,6 +145,11 @@ public final class ChainSigning {
     gaps.setQueuedHeight(height);
   }
 
+  /** Returns whether the signatures of the validator's own messages need no check. */
+  public boolean vouchesForSignatures() {
+    return channel.vouchesForSignatures();
+  }
+
   public VoteGaps voteGaps() {
     return gaps;
   }

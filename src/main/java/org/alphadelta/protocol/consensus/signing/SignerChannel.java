@@ -45,6 +45,13 @@ public interface SignerChannel {
   Reply<Signature> requestSignature(SignRequest request);
 
   /**
+   * Returns whether only this node can have asked for the signatures, and its own code made them.
+   */
+  default boolean vouchesForSignatures() {
+    return false;
+  }
+
+  /**
    * Shows the signer, now or when it is back, the block with which the validator left the chain.
    */
   void reportChainLeft();
