@@ -130,7 +130,8 @@ public final class SignerCommand extends CommandGroup {
 
     private int printSignerStatus(SignerHome remote) throws KeyFileException {
       Optional<String> name = remote.readSettings().sharedAs();
-      Optional<SignerHome.View> shared = name.map(any -> remote.readView());
+      Optional<StateSharing.Status> seen = name.isPresent() ? Optional.of(new StateSharing(remote).inspect()) : Optional.empty();
+Optional<SignerHome.View> shared = seen.map(StateSharing.Status::view);
       ValidatorState state = shared.map(SignerHome.View::validator).orElseGet(remote::readState);
       Optional<String> obstacle = shared.flatMap(SignerHome.View::obstacle);
       if (obstacle.isPresent()) {
@@ -169,7 +170,7 @@ public final class SignerCommand extends CommandGroup {
           .forEach(one -> entries.add(new SigningFolder.Attested(remote.root(), one)));
       SigningReport signed = new SigningReport(entries);
       Optional<MemberStates> members =
-          name.isPresent() ? Optional.of(new StateSharing(remote).inspectEtcd()) : Optional.empty();
+          seen.map(StateSharing.Status::members);
       Report report =
           new Report(
               remote.readLinkKey().publicKey(),

@@ -205,9 +205,19 @@ public record StateSharing(SignerHome home) {
     return withStore(SharedStateStore::inspectAndFollow);
   }
 
-  /** Gives each of etcd's members a read. This does not fail if they are away. */
+  /** What a signer sees of the shared state, and of etcd's members. */
+  public record Status(SignerHome.View view, MemberStates members) {}
+
+  /** Reads the state, and gives each of etcd's members a read. This does not fail if they are away. */
+  public Status inspect() {
+    return withStore(
+        store ->
+            new Status(
+                store.view(home.readSettings().identity()), store.register().inspect(store.admission())));
+  }
+
   public MemberStates inspectEtcd() {
-    return withStore(store -> store.register().inspect(store.admission()));
+    return inspect().members();
   }
 
   /** Returns the members that this signer has last seen recorded. It does not ask etcd. */
