@@ -41,12 +41,14 @@ import org.alphadelta.storage.disk.Disk;
  *
  * @param keys empty on an observer
  * @param builtIn the signer of the folder {@code signer/}, if the home has one
+ * @param releaseClaim outdates all copies of a signing state in files; may be repeated
  */
 record KeySource(
     Optional<ValidatorKeys> keys,
     Optional<SignerLink> link,
     Optional<RunningSigner> builtIn,
-    Runnable closeHomeSigner)
+    Optional<HomeSigner> inHome,
+    Runnable releaseClaim)
     implements AutoCloseable {
   private static final Duration RETRY = Duration.ofMillis(250);
   private static final String LOOPBACK = "127.0.0.1";
@@ -62,7 +64,8 @@ record KeySource(
     }
     return config.role() == NodeConfig.NodeRole.VALIDATOR
         ? openHomeSigner(config, disk)
-        : new KeySource(Optional.empty(), Optional.empty(), Optional.empty(), () -> {});
+        : new KeySource(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), () -> {});
   }
 
   private static KeySource openHomeSigner(NodeConfig config, Disk disk) throws KeyFileException {
@@ -78,13 +81,7 @@ record KeySource(
     LateFiles.requireSigningState(state);
     Runnable releaseClaim = state.claim().take(!state.isStopped());
     return new KeySource(
-        Optional.of(keys),
-        Optional.empty(),
-        Optional.empty(),
-        () -> {
-          signer.close();
-          releaseClaim.run();
-        });
+        Optional.of(keys), Optional.empty(), Optional.empty(), Optional.of(signer), releaseClaim);
   }
 
   private static KeySource listenForSigners(NodeConfig config, KeyPair nodeKey)
@@ -102,7 +99,8 @@ record KeySource(
             settings.get(RemoteSignerKeys.LINK_KEY).orElseThrow(),
             /* isBuiltIn= */ false);
     link.listen(new InetSocketAddress(host, port));
-    return new KeySource(Optional.of(link.keys()), Optional.of(link), Optional.empty(), () -> {});
+    return new KeySource(
+        Optional.of(link.keys()), Optional.of(link), Optional.empty(), Optional.empty(), () -> {});
   }
 
   /** The signer dials its node like a remote one, so that both kinds run the same code. */
@@ -119,7 +117,11 @@ record KeySource(
     signer.start(
         List.of(new NodeDialer.Node(nodeKey.publicKey(), new ListenAddress(LOOPBACK, port))));
     return new KeySource(
-        Optional.of(link.keys()), Optional.of(link), Optional.of(signer), () -> {});
+        Optional.of(link.keys()),
+        Optional.of(link),
+        Optional.of(signer),
+        Optional.empty(),
+        signer::releaseClaim);
   }
 
   /** Fails as the start of a built-in signer would, but locks nothing and does not ask etcd. */
@@ -163,7 +165,8 @@ record KeySource(
 
   @Override
   public void close() throws IOException {
-    closeHomeSigner.run();
+    inHome.ifPresent(HomeSigner::close);
+    releaseClaim.run();
     link.ifPresent(SignerLink::close);
     if (builtIn.isPresent()) {
       builtIn.get().close();

@@ -117,6 +117,7 @@ final class NodeProcess {
   private final Socket chosenPort = new Socket();
 
   private volatile NetworkId network;
+  private Runnable afterActors = () -> {};
 
   /** The node key identifies a node to peers, and the validator keys sign votes. */
   record Keys(KeyPair node, Optional<ValidatorKeys> validator) {}
@@ -253,6 +254,7 @@ final class NodeProcess {
     NodeSetup setup = createSetup(peers, recovered, space, siblings.map(Siblings::reports));
     ActorSystem<Node.Command> system =
         ActorSystem.create(Node.create(setup), "adn", settings.actorSystemSetup(home));
+    system.classicSystem().registerOnTermination(afterActors);
     shutdown.registerHooks(system);
     space.start(system, shutdown::begin);
     try (Underway starting = Underway.beginLongWork("the start of the node")) {
@@ -294,6 +296,14 @@ final class NodeProcess {
     }
     chosenPort.bind(new InetSocketAddress(InetAddress.getByName(config.p2p().host()), 0));
     return chosenPort.getLocalPort();
+  }
+
+  /**
+   * Sets what runs once the actors have stopped. After a signal, the process waits for that, but
+   * not for {@link #run} to return.
+   */
+  void setAfterActors(Runnable action) {
+    afterActors = action;
   }
 
   /** Starts an orderly shutdown. If one is already in progress, its reason is kept. */

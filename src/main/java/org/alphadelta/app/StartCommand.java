@@ -288,6 +288,7 @@ final class StartCommand extends AdnCommand {
                 new NodeProcess.Keys(nodeKey, source.keys()),
                 wiring,
                 journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun));
+        process.setAfterActors(source.releaseClaim());
         var unused = source.failure().thenAccept(process::beginShutdown);
         return process.run(recovered);
       }

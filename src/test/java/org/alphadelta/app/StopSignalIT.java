@@ -25,6 +25,8 @@ class StopSignalIT {
   void aNodeOutlivesAHangupAndNamesTheSignalThatStopsIt() throws IOException {
     try (SoleValidator sole = SoleValidator.found(directory)) {
       Adn.RunningNode node = sole.start(INFO);
+      Path claim = sole.home().resolve("signing/claim");
+      byte[] whileRunning = Files.readAllBytes(claim);
       sendSignal("HUP", node.pid());
       assertThat(Adn.run("status", "--home", sole.home().toString()).exitCode())
           .isIn(ExitCode.DONE, ExitCode.CANNOT_TELL);
@@ -32,6 +34,7 @@ class StopSignalIT {
       sendSignal("TERM", node.pid());
 
       assertThat(node.awaitEnd()).isEqualTo(143);
+      assertThat(Files.readAllBytes(claim)).as("outdates copies").isNotEqualTo(whileRunning);
       assertThat(node.log())
           .containsPattern("node.stopping.*SIGTERM")
           .containsPattern("node.stopped.*SIGTERM");
@@ -59,12 +62,15 @@ class StopSignalIT {
     try {
       await()
           .atMost(SoleValidator.PATIENCE)
-          .until(() -> Files.readString(log).contains("signer.serving"));
+          .until(() -> Files.readString(log).contains("127.0.0.1:1"));
+      Path claim = setup.directory().resolve("signing/claim");
+      byte[] whileRunning = Files.readAllBytes(claim);
 
       sendSignal("HUP", signer.pid());
       sendSignal("TERM", signer.pid());
 
       assertThat(signer.waitFor()).isEqualTo(143);
+      assertThat(Files.readAllBytes(claim)).as("outdates copies").isNotEqualTo(whileRunning);
       assertThat(log).content().containsPattern("signer.stopping.*SIGTERM");
     } finally {
       signer.destroyForcibly();

@@ -55,6 +55,7 @@ public final class SignerServe extends AdnCommand {
     RestartRule.requireResources(home.layout());
     // The directory stays locked until the process ends, because the dialers may still be signing.
     RunningSigner signer = new RunningSigner(home, new SigningService(home), shell());
+    Runtime.getRuntime().addShutdownHook(new Thread(signer::releaseClaim, "signer-exit"));
     signer.start(targets);
     if (!NativeLibrary.unpack(Ed25519::loadNative, home.root().toAbsolutePath())) {
       LogCode.NODE_JAVA_SIGNATURES.log("using the Java implementation of Ed25519, which is slower");

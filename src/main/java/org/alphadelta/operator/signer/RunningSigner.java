@@ -119,6 +119,11 @@ public final class RunningSigner implements AutoCloseable {
     }
   }
 
+  /** Makes earlier copies of the state recognizable, for a process that is about to exit. */
+  public void releaseClaim() {
+    releaseClaim.run();
+  }
+
   /** Waits for the work in progress, and unlocks the directory. */
   @Override
   public void close() throws IOException {
