@@ -136,8 +136,8 @@ public final class SignerRecovery {
       if (isCopy) {
         confirmation.accept(
             "If the original has signed since this copy was made, or ever runs again, the validator will sign twice, which can fork the chain.");
-        claim.renew();
         new FormatFile(home).raiseToCurrent(new FileDisk());
+        claim.renew();
       }
       return isCopy;
     }

@@ -84,6 +84,11 @@ public record FormatFile(HomeLayout home) {
     }
   }
 
+  /** Returns whether a copy from before the conversion has been put over the directory. */
+  public boolean isOlderThanSigningState(Disk disk) {
+    return disk.exists(home.validatorState()) && requireReadable() < SIGNER;
+  }
+
   /** Durably records this build's format, unless the directory already names one. */
   public void writeIfAbsent(Disk disk) {
     if (!disk.exists(home.formatFile())) {
@@ -97,6 +102,9 @@ public record FormatFile(HomeLayout home) {
    */
   public void raiseToCurrent(Disk disk) {
     if (disk.exists(home.formatFile()) && requireReadable() < CURRENT) {
+      if (isOlderThanSigningState(disk)) {
+        new FileTree(disk, home.signingClaim()).delete(); // so that it stays a copy
+      }
       new AtomicFile(disk, home.formatFile()).replace(Bytes.utf8(CURRENT + "\n"));
     }
   }

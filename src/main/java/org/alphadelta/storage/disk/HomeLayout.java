@@ -213,6 +213,11 @@ public record HomeLayout(Path root) {
     return signing().resolve("validator");
   }
 
+  /** Returns the file that tells {@link #signing} from its copies. */
+  public Path signingClaim() {
+    return signing().resolve("claim");
+  }
+
   /**
    * Returns the file that says whether {@link #signing} knows all of the validator's signatures,
    * until there is a {@link #validatorState}.

@@ -87,8 +87,7 @@ public record StateClaim(Disk disk, HomeLayout home) {
                 claim ->
                     !isGenuine(claim) && read().equals(Optional.of(claim))) // else just renewed
             .orElseGet(() -> listNumbers(home.root()).findAny().isPresent())
-        || (disk.exists(home.validatorState())
-            && new FormatFile(home).requireReadable() < FormatFile.SIGNER);
+        || new FormatFile(home).isOlderThanSigningState(disk);
   }
 
   /** A later witness in the root shows that the original {@code signing/} has been left behind. */
@@ -195,7 +194,7 @@ public record StateClaim(Disk disk, HomeLayout home) {
   /** Forgets the claim of a state that is gone. */
   public void delete() {
     deleteWitnessesIn(home.root(), Long.MAX_VALUE);
-    new FileTree(disk, path()).delete();
+    new FileTree(disk, home.signingClaim()).delete();
     deleteWitnessesIn(home.signing(), Long.MAX_VALUE);
   }
 
@@ -247,10 +246,6 @@ public record StateClaim(Disk disk, HomeLayout home) {
   }
 
   private CheckedFile file(Disk on) {
-    return new CheckedFile(on, path(), Codec.SMALL_BYTES);
-  }
-
-  private Path path() {
-    return home.signing().resolve("claim");
+    return new CheckedFile(on, home.signingClaim(), Codec.SMALL_BYTES);
   }
 }

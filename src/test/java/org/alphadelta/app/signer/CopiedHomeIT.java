@@ -152,6 +152,25 @@ class CopiedHomeIT {
         signer, "signer stop --home %s --out %s --yes", signer, directory.resolve("report"));
   }
 
+  /** Of a copy from before the conversion, only its format shows that it was put over the home. */
+  @Test
+  void aCommandThatConvertsDoesNotEndTheAlarm() throws Exception {
+    try (SoleValidator sole = SoleValidator.found(directory)) {
+      sole.start();
+      sole.stop();
+      Path home = sole.home();
+      Files.writeString(new HomeLayout(home).formatFile(), "6\n");
+      assertRefused(type("start --check --home %s", home));
+
+      assertThat(type("journal anchor --accept --yes --home %s", home).exitCode()).isZero();
+      assertRefused(type("start --check --home %s", home));
+
+      Files.writeString(new HomeLayout(home).formatFile(), "6\n");
+      assertThat(type("signer adopt --home %s --yes", home).exitCode()).isZero();
+      assertThat(type("start --check --home %s", home).exitCode()).isZero();
+    }
+  }
+
   @Test
   void theMarkerOfAStopDoesNotExcuseAStateThatWouldSign() throws Exception {
     Path copy;
