@@ -132,6 +132,15 @@ public final class SlotFile implements AutoCloseable {
     current = next;
   }
 
+  /**
+   * Stores the current value again, in its own slot. After a failed sync, Linux may show a value
+   * that the disk lacks, and a further sync alone does not store it.
+   */
+  public void rewrite() {
+    file.write(offsetOf(current, slotBytes), encodeSlot(current, slotBytes));
+    file.sync();
+  }
+
   @Override
   public void close() {
     file.close();

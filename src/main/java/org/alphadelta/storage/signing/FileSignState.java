@@ -178,6 +178,7 @@ public final class FileSignState implements SignState {
   private Optional<SlotFile> open() {
     if (slots.isEmpty()) {
       slots = open(disk, path);
+      slots.ifPresent(SlotFile::rewrite);
     }
     return slots;
   }

@@ -4,6 +4,7 @@ import static org.alphadelta.journal.inspect.Histories.hash;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,8 @@ import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.signing.HeightMemory;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.DiskFile;
 import org.alphadelta.storage.disk.Faults;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -61,6 +64,32 @@ class FileSignStateTest {
     assertThat(again.path().getFileName().toString())
         .isEqualTo(CHAIN.genesis().hex() + "-" + KEY.hex() + ".state");
     again.close();
+  }
+
+  /** After a failed sync, Linux still shows a write, and no later sync stores it. */
+  @Test
+  void storesARecordThatOnlyTheCacheHasBeforeItIsUsed() throws IOException {
+    state(disk).create();
+    FaultyDisk device = disk.copy();
+    SignRecord cached = signed(1).getFirst();
+    state(disk).store(cached);
+    Path path = state(disk).path();
+    DiskFile throughCache =
+        Reflection.newProxy(
+            DiskFile.class,
+            (proxy, method, arguments) -> {
+              method.invoke(device.open(path), arguments);
+              return method.invoke(disk.open(path), arguments);
+            });
+    Disk restarted =
+        Reflection.newProxy(
+            Disk.class,
+            (proxy, method, arguments) ->
+                method.getName().equals("open") ? throughCache : method.invoke(disk, arguments));
+
+    assertThat(new FileSignState(restarted, Faults.HOME, CHAIN, KEY).load()).contains(cached);
+
+    assertThat(state(device).load()).contains(cached);
   }
 
   @Test
