@@ -117,6 +117,11 @@ public final class ValidatorKeys {
     }
   }
 
+  /** Returns whether the signer may have signed transactions for another node. */
+  public boolean maySignElsewhere() {
+    return keys.getLast() instanceof RemoteSigner signer && !signer.isExclusive();
+  }
+
   /**
    * Returns whether a remote signer may have further keys, as after a restore from before a
    * rotation.

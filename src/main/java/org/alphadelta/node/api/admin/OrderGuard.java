@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
@@ -111,8 +110,7 @@ record OrderGuard(NodePort node, ValidatorKeys keys, LedgerView alpha) {
    * have all receipts. With a shared signer, an attempt may wait on another machine.
    */
   private boolean seesPaymentsOfAllKeys() {
-    if ((keys.all().getLast() instanceof RemoteSigner signer && !signer.isExclusive())
-        || !listKeys().stream().allMatch(keys::holds)) {
+    if (keys.maySignElsewhere() || !listKeys().stream().allMatch(keys::holds)) {
       return false;
     }
     NodeStatus status = await(node.status());

@@ -14,6 +14,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainEnvironment;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.metrics.GaugeShare;
@@ -57,6 +58,7 @@ final class PendingTransactions implements AutoCloseable {
   private final TransactionTracker tracker;
   private final TransactionPool pool;
   private final TransactionWatches watches;
+  private final boolean hasOtherMachines;
   private final MempoolFile file;
   private final ChainId chain;
   private final ChainKind kind;
@@ -88,6 +90,8 @@ final class PendingTransactions implements AutoCloseable {
             environment.node().home().mempool(chain),
             wallClock,
             SLACK_RECORDS);
+    this.hasOtherMachines =
+        environment.node().keys().filter(ValidatorKeys::maySignElsewhere).isPresent();
     restore(file.readAndRepair(warning), state, environment::holdsKey);
   }
 
@@ -131,10 +135,11 @@ final class PendingTransactions implements AutoCloseable {
 
   private void restore(TransactionFate.Pending before, ChainState state, Predicate<PublicKey> own) {
     Transaction transaction = before.transaction().transaction();
-    if (own.test(transaction.sender())
+    if (hasOtherMachines
+        && own.test(transaction.sender())
         && transaction.payload() instanceof Payload.CastVote vote
         && vote.ballot() != Ballot.YES) {
-      // A later vote may have replaced this one. If it stands, it is signed again.
+      // Another machine may have replaced this vote. If it stands, it is signed again.
       return;
     }
     Check check = pool.add(before.transaction(), Source.RESTORED, verifier);

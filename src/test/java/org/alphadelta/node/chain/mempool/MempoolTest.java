@@ -38,6 +38,7 @@ import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.TermsBuilder;
 import org.alphadelta.protocol.ledger.BlockContext;
 import org.alphadelta.protocol.ledger.TestChains;
@@ -345,6 +346,24 @@ class MempoolTest extends ActorSystemTest {
     assertThat(orderAccepted()).isEqualTo(pay(1, 2).id());
     assertThat(gathered(1)).containsExactly(pay(1, 1), pay(1, 2));
     assertThat(fate(pay(1, 0).id())).as("its record has ended").isEmpty();
+  }
+
+  @Test
+  void theNextRunKeepsAPendingNoAndThePaymentAfterIt() {
+    Hash proposal =
+        Pairs.propose(chains, 2, Pairs.terms(SOURCE, Pairs.successor(SOURCE, 3, 1000), 40));
+    advance();
+    Payload no = new Payload.CastVote(proposal, Ballot.NO);
+    TypedVotes.sign(environment.node(), chains.alpha, no);
+    mempool.tell(
+        new Mempool.Submit(Draft.of(no), RequestDeadline.NEVER, Optional.of(sender.getRef())));
+    Hash vote = sender.expectMessageClass(CommandResult.Accepted.class).id();
+    Hash payment = orderAccepted();
+
+    restartWithOnlyTheOutbox();
+
+    assertThat(fate(payment)).containsInstanceOf(TransactionFate.Pending.class);
+    assertThat(gathered(1)).map(SignedTransaction::id).containsExactly(vote, payment);
   }
 
   /** A client repeats a request whose answer it has missed, which stores the payment again. */
