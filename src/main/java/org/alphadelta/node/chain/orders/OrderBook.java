@@ -1,5 +1,6 @@
 package org.alphadelta.node.chain.orders;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -49,15 +50,21 @@ public final class OrderBook {
 
   /** Reads what earlier runs have left. Call it first. */
   void restore() {
+    List<TransactionFate> torn = new ArrayList<>();
     for (TransactionFate fate : file.readAndRepair(LogCode.STORAGE_MEMPOOL_DAMAGED::log)) {
       if (fate instanceof TransactionFate.Pending pending) {
         KeptOrder order = new KeptOrder(pending.transaction());
-        open.put(order.name(), order);
+        KeptOrder earlier = open.put(order.name(), order);
         index(toPending(order));
+        if (earlier != null) {
+          torn.add(new TransactionFate.SignedAgain(earlier.id(), order.id()));
+        }
       } else {
         index(fate);
       }
     }
+    // Otherwise the earlier attempt would reopen its order once the later one has ended.
+    torn.forEach(this::write);
   }
 
   /** Returns the open orders, oldest first. */

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,6 +147,37 @@ class OrderKeeperTest extends ActorSystemTest {
             isPaid
                 ? Optional.empty()
                 : Optional.of(new TransactionFate.Dropped(order.id(), DropReasons.CHAIN_LEFT)));
+  }
+
+  @Test
+  void anOrderThatWasGivenUpStaysSoAfterATornRenewal() throws IOException {
+    TransferPublic terms = TestChains.payOnce(Actors.v(2), 1, "order");
+    var first = new KeptOrder(TestChains.sign(ALPHA, Actors.pair(1), 0, terms));
+    var second = new KeptOrder(TestChains.sign(ALPHA, Actors.pair(1), 1, terms));
+    actors.kit.stop(keeper);
+    OrderBook crashed = reopenBook();
+    crashed.put(first);
+    crashed.put(second);
+    crashed.close();
+    Path file = environment.node().home().orders();
+    byte[] whole = Files.readAllBytes(file);
+    Files.write(file, Arrays.copyOf(whole, whole.length - 1));
+
+    OrderBook next = reopenBook();
+    assertThat(next.listOpen()).containsExactly(second);
+    next.closeUnpaid(second, DropReasons.CHAIN_LEFT);
+    next.close();
+
+    OrderBook last = reopenBook();
+    assertThat(last.listOpen()).isEmpty();
+    assertThat(last.findFate(first.id()))
+        .contains(new TransactionFate.SignedAgain(first.id(), second.id()));
+  }
+
+  private OrderBook reopenBook() {
+    OrderBook reopened = new OrderBook(environment);
+    reopened.restore();
+    return reopened;
   }
 
   /** A command that names a sequence number has already computed the id that it will print. */
