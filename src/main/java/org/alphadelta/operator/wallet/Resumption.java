@@ -5,6 +5,8 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
@@ -69,7 +71,8 @@ record Resumption(PaymentChecks checks, PaymentOrder order, TransferPublic terms
 
   /**
    * Returns the payment that an idempotency key has made with an invisible character in it. Fails
-   * with exit code 2 if the key has such a character, and has not paid.
+   * with exit code 2 if the key has such a character, and has not paid. Fails with 3 if it has only
+   * paid other terms in that way, such as a cancellation.
    */
   Optional<TransactionReport> findPaymentOfUncleanKey(IdempotencyKey key)
       throws InterruptedException {
@@ -79,23 +82,29 @@ record Resumption(PaymentChecks checks, PaymentOrder order, TransferPublic terms
       PaymentChecks.Look look = checks.proveChainAndReceipt(order.chain(), terms);
       return Optional.of(toReport(look.chain(), terms, look.receipt().orElseThrow(() -> refusal)));
     }
-    return checks.readWithRetry(
-        () -> {
-          ProvenChain chain = checks.proveRunningChain(order.chain());
-          List<PublicKey> senders = checks.delivery().payer().fetchKeys();
-          return key.listNoncesFromUncleanFiles().stream()
-              .flatMap(
-                  nonce ->
-                      new ReceiptSearch(chains(), senders, nonce, 0)
-                              .findOnChain(chain)
-                              .filter(
-                                  found ->
-                                      found instanceof TxOutcome.KeyUsed used
-                                          && used.receipt().matches(terms))
-                              .map(found -> toReport(chain, terms.withNonce(nonce), found))
-                              .stream())
-              .findFirst();
-        });
+    return checks
+        .readWithRetry(() -> findReceiptOfUncleanKey(key))
+        .map(found -> toReport(found.chain(), terms.withNonce(found.nonce()), found.used()));
+  }
+
+  private record Found(ProvenChain chain, Bytes nonce, TxOutcome.KeyUsed used) {}
+
+  /** A receipt of other terms counts only if the key has none of its own. */
+  private Optional<Found> findReceiptOfUncleanKey(IdempotencyKey key) {
+    ProvenChain chain = checks.proveRunningChain(order.chain());
+    List<PublicKey> senders = checks.delivery().payer().fetchKeys();
+    Function<Bytes, Optional<TxOutcome>> search =
+        nonce -> new ReceiptSearch(chains(), senders, nonce, 0).findOnChain(chain);
+    Optional<Found> other = Optional.empty();
+    for (Bytes nonce : key.listNoncesFromUncleanFiles()) {
+      if (search.apply(nonce).orElse(null) instanceof TxOutcome.KeyUsed used) {
+        other = Optional.of(new Found(chain, nonce, used));
+        if (used.receipt().matches(terms)) {
+          return other;
+        }
+      }
+    }
+    return other.filter(any -> search.apply(key.nonce()).isEmpty());
   }
 
   /** Reports a receipt that the command has found before it sent anything. */

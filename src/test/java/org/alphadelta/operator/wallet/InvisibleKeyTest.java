@@ -56,16 +56,38 @@ class InvisibleKeyTest extends WalletFixture {
   void aKeyThatHasPaidWithSuchACharacterDoesNotPayAgain(String form, String hex, boolean keepsIt)
       throws IOException {
     String key = form.formatted(Character.toString(Integer.parseInt(hex, 16)));
-    SignedTransaction paid =
-        TestChains.sign(
-            node.chains().alpha,
-            ScriptedNode.KEY,
-            TestChains.payOnce(ScriptedNode.TO.key(), 250, key));
-    node.chains().alphaBlock(paid);
+    SignedTransaction paid = payEarlier(250, key);
 
     assertThat(pay(keepsIt ? key : "order-17").json().path("transaction").asText())
         .isEqualTo(paid.id().hex());
     assertThat(node.offered).isEmpty();
+  }
+
+  /** Either is the other's cancellation, after which the customer gets a refund. */
+  @Test
+  void aKeyThatHasPaidOtherTermsWithSuchACharacterIsUsedUp() {
+    payEarlier(1, "order-17\r");
+
+    pay("order-17").isRefused(3, "has already paid");
+    assertThat(node.offered).isEmpty();
+  }
+
+  @Test
+  void aKeyThatHasPaidInBothFormsReportsItsOwnPayment() throws IOException {
+    payEarlier(1, "order-17\r");
+    SignedTransaction own = payEarlier(250, "order-17");
+
+    assertThat(pay("order-17").json().path("transaction").asText()).isEqualTo(own.id().hex());
+  }
+
+  private SignedTransaction payEarlier(long amount, String key) {
+    SignedTransaction paid =
+        TestChains.sign(
+            node.chains().alpha,
+            ScriptedNode.KEY,
+            TestChains.payOnce(ScriptedNode.TO.key(), amount, key));
+    node.chains().alphaBlock(paid);
+    return paid;
   }
 
   @ParameterizedTest
