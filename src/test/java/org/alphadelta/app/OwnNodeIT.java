@@ -132,6 +132,17 @@ class OwnNodeIT {
   }
 
   @Test
+  void aUserWithOnlyATokenLearnsWhichKeyToSave() throws IOException {
+    sole.awaitBlocks(2);
+    AdminFile admin = AdminFile.readIfRunning(home).orElseThrow();
+    String own = "ADN_TOKEN=" + admin.token() + " ADN_ADMIN_PORT=" + admin.port();
+    Files.setPosixFilePermissions(home.adminFile(), Set.of());
+    Files.setPosixFilePermissions(home.config(), Set.of());
+
+    assertThat(asReader(own, "validator", "rotate-key")).isEqualTo(ExitCode.NOT_CONFIRMED);
+  }
+
+  @Test
   void theServiceWaitsForItsNodeAlthoughACrashedOneHadTheSameId() throws Exception {
     assumeTrue(new File("/proc/locks").canRead(), "needs Linux");
     Process running = awaitAsService(sole.node().pid());

@@ -18,6 +18,7 @@ import org.alphadelta.node.api.json.ValidatorApi.DepartureRequestJson;
 import org.alphadelta.node.api.json.ValidatorApi.NextKeyJson;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.client.Deadline;
 import picocli.CommandLine.Command;
@@ -73,15 +74,21 @@ final class ValidatorRequests {
               .post(ADMIN + "/next-key", "application/json", Bytes.EMPTY, NextKeyJson.class)
               .key()
               .hex();
-      NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home()), context());
       printNote("The new key is " + key + ". Save these on another machine:");
-      if (config.hasSeparateSigner()) {
-        printNote("  its file and signer.conf, which 'adn signer add-key' has named");
-        return key;
+      if (AdminAccess.hasOnlyTokenAccess(home(), shell())) {
+        printNote("  the files that this command names to the node's user");
+      } else {
+        NodeConfig config = HomeFiles.loadConfig(HomeFiles.requireHome(home()), context());
+        if (config.hasSeparateSigner()) {
+          printNote("  its file and signer.conf, which 'adn signer add-key' has named");
+          return key;
+        }
+        ValidatorKeyFiles files = config.home().validatorKeyFiles();
+        files.listRotatedFiles().reversed().stream()
+            .limit(1)
+            .forEach(file -> printNote("  " + file));
+        printNote("  " + files.keyListFile());
       }
-      ValidatorKeyFiles files = config.home().validatorKeyFiles();
-      files.listRotatedFiles().reversed().stream().limit(1).forEach(file -> printNote("  " + file));
-      printNote("  " + files.keyListFile());
       if (confirmation.isGiven() || shell().terminal().isEmpty()) {
         throw new OperatorError(
             ExitCode.NOT_CONFIRMED,
