@@ -178,7 +178,7 @@ def read_answers(adn, payee):
 
 def record_signer(adn, payee):
     """Leaves a signer that has signed blocks, and has one request. Returns the heights of those blocks."""
-    shutil.copytree(adn.directory / "home", adn.directory / "keyless")
+    shutil.copytree(adn.directory / "home", adn.directory / "keyless", ignore=shutil.ignore_patterns("claim*"))
     created = adn.json("signer init --home signer --network devnet --from keyless --yes")
     port = free_port()
     with open(adn.directory / "keyless/config/adn.conf", "a") as config:
@@ -230,7 +230,7 @@ def pack(directory):
     for top in ("home", "backup", "signer", "export.jsonl", "checkpoint", "facts.json"):
         for path in [directory / top, *sorted((directory / top).glob("**/*"))]:
             name = str(path.relative_to(directory))
-            is_scratch = re.fullmatch(r"(home|signer)/(.*/(LOCK|LOG|LOG\.old)|lock|(tmp|run|log|logs)/.*)", name)
+            is_scratch = re.fullmatch(r"(home|signer)/(.*/(LOCK|LOG|LOG\.old)|lock|(signing/)?claim.*|(tmp|run|log|logs)/.*)", name)
             if path.is_file() and not is_scratch:
                 content = path.read_bytes()
                 packed = base64.b64encode(gzip.compress(content, mtime=0)).decode()
