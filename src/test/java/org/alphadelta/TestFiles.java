@@ -6,11 +6,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.storage.leveldb.LevelFiles;
 
 /** Reads, compares and damages files on a real disk. */
 public final class TestFiles {
@@ -39,6 +42,13 @@ public final class TestFiles {
           .findFirst()
           .orElseThrow();
     }
+  }
+
+  /** Returns the first table that a LevelDB uses. A compaction may leave others behind. */
+  public static Path firstLiveTable(Path database) {
+    SortedSet<Path> used = new TreeSet<>();
+    var unused = LevelFiles.checkAll(database, (file, at, sequence, key, value) -> used.add(file));
+    return used.stream().filter(file -> file.toString().endsWith(".sst")).findFirst().orElseThrow();
   }
 
   /** Flips the lowest bit of the byte at this offset. */

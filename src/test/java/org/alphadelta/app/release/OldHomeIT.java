@@ -76,7 +76,7 @@ class OldHomeIT {
   void aStartSignsAndChangesNothingUntilDamagedChainsAreDropped() throws IOException {
     Path left = home().blocks(home().pairNames(new FileDisk()).get(1), ChainKind.ALPHA);
     assertThat(left.toString()).contains("devnet-g0");
-    TestFiles.flipBit(TestFiles.first(left, ".sst"), 100);
+    TestFiles.flipBit(TestFiles.firstLiveTable(left), 100);
     HomeTree before = HomeTree.of(home().root());
 
     Adn.Outcome refused = Adn.process("start", "--home", home().root().toString());

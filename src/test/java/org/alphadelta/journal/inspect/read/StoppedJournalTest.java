@@ -129,7 +129,7 @@ class StoppedJournalTest {
   @Test
   void findsEachChangedBitInTheFooterOfATable() throws IOException {
     HomeLayout home = copied("footer");
-    Path table = TestFiles.first(home.journal(), ".sst");
+    Path table = TestFiles.firstLiveTable(home.journal());
     int footer = (int) Files.size(table) - 48;
     for (int bit = 0; bit < 10 * Byte.SIZE; bit++) {
       assertThat(withFlippedBit(home, table, footer + bit / Byte.SIZE, bit % Byte.SIZE))
@@ -211,7 +211,7 @@ class StoppedJournalTest {
     HomeLayout home = copied("renamed");
     Files.createDirectories(home.journalAnchor().getParent());
     JournalAnchorFile.create(new FileDisk(), home, JournalAnchor.EMPTY.canonical()).close();
-    Path table = TestFiles.first(home.journal(), ".sst");
+    Path table = TestFiles.firstLiveTable(home.journal());
     Path renamed = table.resolveSibling(table.getFileName().toString().replace(".sst", ".ldb"));
     Files.move(table, renamed);
     assertThat(verify(home).findings()).isEmpty();

@@ -357,7 +357,7 @@ class DamagedRecordsTest {
   }
 
   private void flipTheCertificate(Path store) throws IOException {
-    Path table = TestFiles.first(store, ".sst");
+    Path table = TestFiles.firstLiveTable(store);
     byte[] bytes = Files.readAllBytes(table);
     byte[] signature =
         chains
