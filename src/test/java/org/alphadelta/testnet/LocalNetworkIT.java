@@ -183,6 +183,20 @@ class LocalNetworkIT {
   }
 
   @Test
+  void aCopyOfTheFolderContinuesItsChains() throws Exception {
+    adn("testnet up --dir %s", base());
+    adn("tx transfer --home %s --chain alpha --to %s --amount 7 --wait", home(), BOB);
+    adn("testnet stop --dir %s", base());
+    Path copy = directory.resolve("copy");
+    type("cp -a " + base() + " " + copy);
+
+    adn("testnet up --dir %s", copy);
+
+    adn("tx transfer --home %s/local/v1 --chain alpha --to %s --amount 1 --wait", copy, BOB);
+    assertThat(balance(copy.resolve("local/v1"))).contains("1,000,000,008");
+  }
+
+  @Test
   void aTransferOfACopyIsInvalidOnItsOriginal() {
     adn("testnet up --dir %s", base());
     adn("tx transfer --home %s --chain alpha --to %s --amount 7 --wait", home(), BOB);

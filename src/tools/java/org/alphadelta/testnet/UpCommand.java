@@ -23,8 +23,12 @@ import org.alphadelta.harness.standin.HomeState;
 import org.alphadelta.harness.standin.StandIns;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.recovery.SignerRecovery;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.signing.StateClaim;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -196,6 +200,11 @@ final class UpCommand extends AdnCommand {
             .filter(node -> HomeLock.findHolder(new HomeLayout(node.home())).isEmpty())
             .toList();
     stopped.forEach(UpCommand::requireFreePorts);
+    // A copy of the folder is a network of its own, whose keys protect nothing.
+    stopped.stream()
+        .map(node -> SignerHome.locate(node.home()).layout())
+        .filter(home -> new StateClaim(new ReadOnlyDisk(), home).isCopy())
+        .forEach(home -> SignerRecovery.adoptCopy(home.root(), warning -> {}));
     stopped.forEach(network::start);
     for (LiveMember node : network.members()) {
       if (!Waiting.until(PATIENCE, POLL, () -> isServing(network, node))) {
