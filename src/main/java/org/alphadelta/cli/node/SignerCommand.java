@@ -130,8 +130,9 @@ public final class SignerCommand extends CommandGroup {
 
     private int printSignerStatus(SignerHome remote) throws KeyFileException {
       Optional<String> name = remote.readSettings().sharedAs();
-      Optional<StateSharing.Status> seen = name.isPresent() ? Optional.of(new StateSharing(remote).inspect()) : Optional.empty();
-Optional<SignerHome.View> shared = seen.map(StateSharing.Status::view);
+      Optional<StateSharing.Status> seen =
+          name.isPresent() ? Optional.of(new StateSharing(remote).inspect()) : Optional.empty();
+      Optional<SignerHome.View> shared = seen.map(StateSharing.Status::view);
       ValidatorState state = shared.map(SignerHome.View::validator).orElseGet(remote::readState);
       Optional<String> obstacle = shared.flatMap(SignerHome.View::obstacle);
       if (obstacle.isPresent()) {
@@ -169,8 +170,7 @@ Optional<SignerHome.View> shared = seen.map(StateSharing.Status::view);
           .attestations()
           .forEach(one -> entries.add(new SigningFolder.Attested(remote.root(), one)));
       SigningReport signed = new SigningReport(entries);
-      Optional<MemberStates> members =
-          seen.map(StateSharing.Status::members);
+      Optional<MemberStates> members = seen.map(StateSharing.Status::members);
       Report report =
           new Report(
               remote.readLinkKey().publicKey(),

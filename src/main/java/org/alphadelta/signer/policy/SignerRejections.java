@@ -201,21 +201,23 @@ public final class SignerRejections {
         "etcd answers after more than " + limit.toMillis() + " ms.");
   }
 
-  /** Returns empty if all members work, and they are not just two. */
-  public static Optional<Rejection> etcdMemberLost(MemberStates members) {
+  /** Returns empty if all members work, and are as many as so many signers should have. */
+  public static Optional<Rejection> etcdMemberLost(MemberStates members, int signers) {
     List<String> faults =
         members.each().stream()
             .filter(one -> one.state() != MemberStates.State.WORKS)
             .map(one -> one.name() + " " + one.state().phrase())
             .toList();
-    if (faults.isEmpty() && members.total() != 2) {
+    if (faults.isEmpty() && (members.total() > 2 || (members.total() == 1 && signers < 3))) {
       return Optional.empty();
     }
     return Optional.of(
         Rejection.of(
             ConditionCode.ETCD_MEMBER_LOST.label(),
             faults.isEmpty()
-                ? "etcd has only 2 members, and needs both."
+                ? "etcd has only "
+                    + members.total()
+                    + " of 3 members, and survives the loss of none."
                 : lenientFormat(
                     "%s of etcd's %s members work: %s.",
                     members.total() - faults.size(), members.total(), String.join(", ", faults))));

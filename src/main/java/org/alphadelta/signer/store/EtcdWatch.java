@@ -122,7 +122,8 @@ public final class EtcdWatch {
     if (last.isEmpty() && store.obstacle().isEmpty()) {
       problems.add(SignerRejections.etcdMembersUnknown());
     }
-    last.flatMap(SignerRejections::etcdMemberLost).ifPresent(problems::add);
+    int signers = state.map(known -> known.signers().size()).orElse(0);
+    last.flatMap(all -> SignerRejections.etcdMemberLost(all, signers)).ifPresent(problems::add);
     store
         .register()
         .expiry()

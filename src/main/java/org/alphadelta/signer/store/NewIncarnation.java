@@ -89,7 +89,7 @@ final class NewIncarnation implements StateStore {
   @Override
   public Optional<String> findRecoveryWarning() {
     return Optional.of(
-        "If etcd was founded anew, forced or restored, and a majority of its old members still runs on hosts that are only cut off, their signers go on, and the validator will sign twice. Make sure that each host that you cannot reach is switched off.");
+        "If etcd was founded anew, forced or restored, and a majority of its old members still runs on hosts that are only cut off, their signers go on, and the validator will sign twice. Make sure that each host that you cannot reach is down, and stays down.");
   }
 
   /** Returns whether the register has no value of this validator's state, not even a forged one. */

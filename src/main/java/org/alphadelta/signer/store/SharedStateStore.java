@@ -74,6 +74,9 @@ public final class SharedStateStore implements StateStore {
     this.directoryLock = lock;
     floor.flatMap(all -> all.roster().etcd()).ifPresent(register::learnMembers);
     refresh();
+    if (lock.isPresent() && obstacle.isEmpty()) {
+      followRecoveryElsewhere(register.inspect(admission()));
+    }
   }
 
   @Override
@@ -212,7 +215,6 @@ public final class SharedStateStore implements StateStore {
       throw refusal;
     }
     storeFloor(found, false);
-    found.roster().etcd().ifPresent(register::learnMembers);
     if (!found.lists(self)) {
       throw recordObstacle(new Busy(SignerRejections.unlisted(self.name())));
     }
@@ -258,6 +260,7 @@ public final class SharedStateStore implements StateStore {
 
   private void storeFloor(Snapshot next, boolean isBroken) {
     directoryLock.ifPresent(held -> floorFile.write(next, isBroken));
+    next.roster().etcd().ifPresent(register::learnMembers);
     floor = Optional.of(next);
     isFloorBroken = isBroken;
   }
@@ -308,6 +311,7 @@ public final class SharedStateStore implements StateStore {
   MemberStates inspectAndFollow() {
     Roster before = lastRoster();
     MemberStates members = register.inspect(admission());
+    followRecoveryElsewhere(members);
     members
         .list()
         .filter(list -> before.etcd().isPresent() || members.healthy() == members.total())
@@ -322,6 +326,42 @@ public final class SharedStateStore implements StateStore {
                                 ? known.roster().with(list)
                                 : known.roster())));
     return members;
+  }
+
+  /**
+   * Leaves this etcd if a foreign member has a later incarnation. Two hosts that were given up may
+   * boot again, and would otherwise sign through their old majority.
+   */
+  private void followRecoveryElsewhere(MemberStates members) {
+    if (floor.isEmpty()
+        || members.each().stream().noneMatch(one -> one.state() == MemberStates.State.FOREIGN)) {
+      return;
+    }
+    long own = floor.orElseThrow().incarnation();
+    Function<Map<String, Bytes>, Optional<Snapshot>> findLater =
+        stored -> values.decode(stored, Optional.empty()).filter(all -> all.isComplete() && all.incarnation() > own);
+    Snapshot later;
+    try {
+      later =
+          findLater
+              .apply(
+                  register.read(
+                      values.statePrefix(), (list, stored) -> findLater.apply(stored).isPresent()))
+              .orElseThrow();
+    } catch (Register.Unavailable none) {
+      return;
+    }
+    calling.lock();
+    try {
+      if (later.incarnation() > floor.orElseThrow().incarnation()) {
+        // If that state lacks a signature of this one, the next refresh suspends the signers here.
+        boolean isBroken = isBelowFloor(later);
+        storeFloor(isBroken ? floor.orElseThrow() : later, isBroken);
+        recordObstacle(new Busy(SignerRejections.etcdForeign()));
+      }
+    } finally {
+      calling.unlock();
+    }
   }
 
   /** Returns how many calls have been slow so far. */

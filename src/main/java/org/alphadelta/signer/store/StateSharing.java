@@ -208,12 +208,15 @@ public record StateSharing(SignerHome home) {
   /** What a signer sees of the shared state, and of etcd's members. */
   public record Status(SignerHome.View view, MemberStates members) {}
 
-  /** Reads the state, and gives each of etcd's members a read. This does not fail if they are away. */
+  /**
+   * Reads the state, and gives each of etcd's members a read. This does not fail if they are away.
+   */
   public Status inspect() {
     return withStore(
         store ->
             new Status(
-                store.view(home.readSettings().identity()), store.register().inspect(store.admission())));
+                store.view(home.readSettings().identity()),
+                store.register().inspect(store.admission())));
   }
 
   public MemberStates inspectEtcd() {

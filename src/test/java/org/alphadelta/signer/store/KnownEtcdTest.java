@@ -86,6 +86,51 @@ class KnownEtcdTest extends TwoSigners {
     assertThat(prevote(first, TARGET)).isEqualTo(DONE);
   }
 
+  /** Founds and recovers another etcd at the first signer, and lets the old one return. */
+  private void returnBesideARecovery() {
+    MemberList old = register.list;
+    Runnable restoreOld = register.takeSnapshot();
+    register.values.clear();
+    register.list = listOf("new", "c");
+    first = recover(first);
+    register.foreign = Map.copyOf(register.values);
+    restoreOld.run();
+    register.list = old;
+    register.states = Map.of("c", MemberStates.State.FOREIGN);
+  }
+
+  @Test
+  void aSignerThatBootsBesideARecoveryLeavesItsOldMajority() {
+    returnBesideARecovery();
+    second = restart(second);
+    Map<String, Bytes> before = Map.copyOf(register.values);
+    assertThat(prevote(second, TARGET)).isEqualTo(BUSY);
+    second.service.poll();
+    assertThat(prevote(second, TARGET)).isEqualTo(BUSY);
+    assertThat(register.values).isEqualTo(before);
+  }
+
+  @Test
+  void aSignerThatHasSignedBesideARecoverySuspendsItsOldEtcd() {
+    returnBesideARecovery();
+    assertThat(prevote(second, TARGET)).isEqualTo(DONE);
+    second.service.poll();
+    second.service.poll();
+    assertThat(readShared().validator().state().suspension()).isPresent();
+  }
+
+  @Test
+  void threeSignersOnOneMemberAreNoRedundancy() {
+    register.list = listOf("cluster", "a");
+    first = recover(first);
+    first.service.poll();
+    assertThat(problems(first)).isEmpty();
+
+    SharedHomes.list(first.home, register, new SharedName("third", ""));
+    follow(register.list);
+    assertThat(problems(first)).containsExactly(MEMBER_LOST);
+  }
+
   @Test
   void aStaleReadSuspendsNobody() {
     Map<String, Bytes> old = Map.copyOf(register.values);

@@ -26,7 +26,9 @@ final class MemoryRegister implements Register {
   volatile MemberList list = listOf("cluster", "a", "b", "c");
   volatile Map<String, MemberStates.State> states = Map.of();
   volatile long usedBytes;
-  volatile int leaderMoves;
+
+  /** The values of a foreign member, which answers only a read that refuses the others. */
+  volatile Map<String, Bytes> foreign = Map.of();
 
   /** What the next read finds in place of the values. */
   volatile Optional<Map<String, Bytes>> staleRead = Optional.empty();
@@ -58,6 +60,11 @@ final class MemoryRegister implements Register {
   public synchronized Map<String, Bytes> read(String prefix, Admission admission) {
     Map<String, Bytes> found = select(staleRead.orElse(values), prefix);
     staleRead = Optional.empty();
+    if (!admission.admits(list, found)
+        && !foreign.isEmpty()
+        && admission.admits(listOf("new", "c"), foreign)) {
+      return foreign;
+    }
     requireAdmitted(admission, found);
     return found;
   }
@@ -127,7 +134,7 @@ final class MemoryRegister implements Register {
                     new MemberStates.Member(
                         one.name(),
                         states.getOrDefault(one.name(), MemberStates.State.WORKS),
-                        one.name().equals("a")))
+                        one.equals(list.members().getFirst())))
             .toList(),
         Optional.of(list).filter(own -> admission.admits(own, Map.of())),
         usedBytes,
@@ -136,7 +143,7 @@ final class MemoryRegister implements Register {
 
   @Override
   public void moveLeader() {
-    leaderMoves++;
+    list = new MemberList(list.cluster(), list.members().reversed());
   }
 
   @Override
