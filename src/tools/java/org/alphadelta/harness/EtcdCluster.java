@@ -52,12 +52,13 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
   }
 
   public static boolean isInstalled() {
-    return Stream.of("etcd", "etcdctl")
-        .allMatch(
-            program ->
-                Splitter.on(':')
-                    .splitToStream(Strings.nullToEmpty(System.getenv("PATH")))
-                    .anyMatch(one -> Files.isExecutable(Path.of(one, program))));
+    return Stream.of("etcd", "etcdctl").allMatch(EtcdCluster::isOnPath);
+  }
+
+  public static boolean isOnPath(String program) {
+    return Splitter.on(':')
+        .splitToStream(Strings.nullToEmpty(System.getenv("PATH")))
+        .anyMatch(one -> Files.isExecutable(Path.of(one, program)));
   }
 
   /**

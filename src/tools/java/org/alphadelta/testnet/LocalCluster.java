@@ -28,9 +28,9 @@ record LocalCluster(String validator) {
 
   /** Fails with exit code 2 if etcd is not installed. */
   static void requireEtcd() {
-    if (!EtcdCluster.isInstalled()) {
+    if (!EtcdCluster.isOnPath("etcd")) {
       throw OperatorError.usage(
-          "A cluster needs the programs etcd and etcdctl on the PATH. On Debian, run 'apt-get install etcd-server etcd-client'.");
+          "A cluster needs the program etcd on the PATH. On Debian, run 'apt-get install etcd-server'.");
     }
   }
 

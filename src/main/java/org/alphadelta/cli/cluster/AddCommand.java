@@ -69,7 +69,8 @@ final class AddCommand extends AdnCommand {
 
   @Option(
       names = "--replace",
-      description = "Replace the machine of this name, whose home is lost.")
+      description =
+ "Replace the machine of this name, whose home is lost. Its built-in signer can then sign nothing.")
   private boolean replaces;
 
   @Option(
@@ -144,25 +145,46 @@ final class AddCommand extends AdnCommand {
         signerNode
             .map(node -> "'adn signer serve' also needs: --node " + node)
             .orElse("It holds the validator's key, so leave no copy behind."));
+    replaced.map(gone -> LeaveCommand.formatRevocationAdvice(added, gone)).ifPresent(lines::add);
+    if (added.hasBuiltInSigner()) {
+      lines.add("To give its host a member of etcd, then run 'adn cluster join --home DIR' there.");
+    }
+    boolean needsIntroduction = !setup.listsAlready(added);
+    if (needsIntroduction) {
+      lines.addAll(formatIntroduction(setup.config(), added));
+    }
+    record Report(
+        String machine,
+        String home,
+        Optional<String> signerNode,
+        PublicKey nodeKey,
+        String peer,
+        boolean needsIntroduction) {}
+    print(
+        lines,
+        new Report(machine, added.home().toString(), signerNode, nodeKey, asPeer, needsIntroduction));
+  }
+
+  /** Says how the sentries and the other machines learn of a new node key or address. */
+  private List<String> formatIntroduction(NodeConfig creator, NodeConfig added) {
+    MachineAddress own = added.requireOwnMachine();
+    List<String> lines = new ArrayList<>();
     if (!added.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
       lines.add(
-          "On each sentry, add " + nodeKey.hex() + " to adn.p2p.guarded-peers, and restart it.");
+          "On each sentry, add " + own.nodeKey().hex() + " to adn.p2p.guarded-peers, and restart it.");
     }
-    replaced.map(gone -> LeaveCommand.formatRevocationAdvice(added, gone)).ifPresent(lines::add);
-    for (MachineAddress other : setup.config().siblings()) {
+    for (MachineAddress other : creator.siblings()) {
       if (!other.name().equals(machine)) {
         lines.add(
             lenientFormat(
                 "On %s, run with its home as DIR: adn cluster add %s --home DIR --listen %s --peer %s",
-                other.name(), machine, address, asPeer));
+                other.name(), machine, own.address(), ClusterSetup.peerAddressOf(added)));
       }
     }
     lines.add(
         lenientFormat(
             "Machines that were running and %s show each other as unknown at first. Once %s shows itself as ready in 'adn cluster status', restart them one at a time.",
             machine, machine));
-    record Report(
-        String machine, String home, Optional<String> signerNode, PublicKey nodeKey, String peer) {}
-    print(lines, new Report(machine, added.home().toString(), signerNode, nodeKey, asPeer));
+    return lines;
   }
 }

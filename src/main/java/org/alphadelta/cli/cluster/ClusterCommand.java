@@ -13,11 +13,14 @@ import picocli.CommandLine.Command;
 @Command(
     name = "cluster",
     subcommands = {
-      EtcdCommand.class,
       ClusterInitCommand.class,
       AddCommand.class,
+      JoinCommand.class,
       ClusterStatusCommand.class,
-      LeaveCommand.class
+      LeaveCommand.class,
+      CompactCommand.class,
+      RefoundCommand.class,
+      EtcdCommand.class
     },
     description = "Run one validator on several machines at the same time.",
     footer = "  adn cluster status --home node1")

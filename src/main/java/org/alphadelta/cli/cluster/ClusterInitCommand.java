@@ -14,8 +14,8 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.SignerTarget;
 import org.alphadelta.operator.cluster.ClusterSetup;
+import org.alphadelta.operator.cluster.EtcdChoice;
 import org.alphadelta.protocol.wire.ListenAddress;
-import org.alphadelta.signer.etcd.EtcdAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     description =
         "Make this node the first machine of a validator that runs on several machines. Each has a built-in signer, or all use remote signers.",
     footer = {
-      "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133 --etcd etcd",
+      "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133 --member m1=10.0.0.1",
       "  adn cluster init --home node1 --machine m1 --listen 10.0.0.1:4133 --signer LINK_KEY"
     })
 final class ClusterInitCommand extends AdnCommand {
@@ -45,15 +45,21 @@ final class ClusterInitCommand extends AdnCommand {
       required = true,
       paramLabel = "HOST:PORT",
       description =
-          "Address at which the other machines reach this machine (adn.cluster.host and "
-              + "adn.cluster.port).")
+          "Address at which the other machines reach this machine.")
   private String listen = "";
+
+  @Option(
+      names = "--member",
+      paramLabel = "NAME=HOST[:PORT]",
+      description =
+          "Found an etcd with this member, in the home's folder etcd. It uses PORT (default: 2379) and the next one. The key moves into a built-in signer, and the signing state into that etcd. Stop the node first.")
+  private Optional<String> member = Optional.empty();
 
   @Option(
       names = "--etcd",
       paramLabel = "DIR",
       description =
-          "Folder that 'adn cluster etcd' has written. The key moves into a built-in signer, and the signing state into that etcd. Stop the node first.")
+          "Like --member, for an etcd that runs already. Give the folder that 'adn cluster etcd' has written.")
   private Optional<Path> etcd = Optional.empty();
 
   @Option(
@@ -63,11 +69,11 @@ final class ClusterInitCommand extends AdnCommand {
   private Optional<String> linkKey = Optional.empty();
 
   @Override
-  protected int run() throws IOException, ConfigException, KeyFileException {
+  protected int run() throws IOException, ConfigException, KeyFileException, InterruptedException {
     ListenAddress address = ClusterCommand.parseAddress("--listen", listen);
-    NodeConfig formed =
-        new ClusterSetup(HomeFiles.loadConfig(home.requireHome(), context()), context())
-            .form(machine, address, linkKey, etcd.map(EtcdAccess::read));
+    ClusterSetup setup =
+        new ClusterSetup(HomeFiles.loadConfig(home.requireHome(), context()), context());
+    NodeConfig formed = setup.form(machine, address, linkKey, EtcdChoice.of(member, etcd));
     ValidatorId validator = HomeFiles.readValidatorId(formed);
     Optional<String> signerNode = SignerTarget.findDialAddress(formed);
     record Report(String machine, ValidatorId validator, Optional<String> signerNode) {}
@@ -77,7 +83,10 @@ final class ClusterInitCommand extends AdnCommand {
             signerNode
                 .map(node -> "'adn signer serve' needs: --node " + node)
                 .orElse("Its signing state is in etcd. Never start an older copy of this home."),
-            "Next, create the other machines' homes with 'adn cluster add'."),
+            member.isPresent()
+                ? "Next, start its member of etcd, and create the other machines' homes with 'adn cluster add'. To start it: "
+                    + setup.host().formatStartCommand()
+                : "Next, create the other machines' homes with 'adn cluster add'."),
         new Report(machine, validator, signerNode));
     return ExitCode.DONE;
   }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "etcd",
     description =
-        "Write the settings and TLS certificates of an etcd for the signers. It has one member, or three to survive the loss of a host.",
+        "Write the settings and certificates of an etcd that runs apart from the signers, as on Kubernetes. It has one member, or three to survive the loss of a host.",
     footer = "  adn cluster etcd --out etcd m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3")
 final class EtcdCommand extends AdnCommand {
   @Parameters(
@@ -41,7 +41,7 @@ final class EtcdCommand extends AdnCommand {
   @Option(
       names = "--join",
       description =
-          "Write the settings for a member that replaces a lost one in a running etcd. List all members.")
+          "Only write the settings for a member that you have added to a running etcd yourself. List all members. 'adn cluster join' does both.")
   private boolean joins;
 
   @Mixin private final ConfirmOption confirmation = new ConfirmOption();
@@ -53,7 +53,7 @@ final class EtcdCommand extends AdnCommand {
       confirmation.warnAndConfirm(
           shell(),
           out
-              + " has the settings of an etcd already. To replace a lost member, add --join instead. This overwrites them for a new, empty etcd, so signers that have used the old one need 'adn signer recover'.");
+              + " has the settings of an etcd already. To replace a lost member, use 'adn cluster join' instead. This overwrites them for a new, empty etcd, so signers that have used the old one need 'adn signer recover'.");
     }
     EtcdSetup setup = new EtcdSetup(out, shell().random());
     List<EtcdSetup.Member> unlisted = joins ? setup.findUnlisted(parsed) : List.of();
@@ -65,7 +65,7 @@ final class EtcdCommand extends AdnCommand {
               + out.resolve(EtcdAccess.ENDPOINTS)
               + " lacks those of "
               + String.join(", ", unlisted.stream().map(EtcdSetup.Member::name).toList())
-              + ". Compare them with 'etcdctl member list'. This overwrites that file and every member's settings.");
+              + ". Check them for a slip. This overwrites that file and every member's settings.");
     }
     setup.write(parsed, joins);
     List<String> folders = parsed.stream().map(one -> out.resolve(one.name()).toString()).toList();
@@ -77,13 +77,11 @@ final class EtcdCommand extends AdnCommand {
                 + (joins ? "the new" : "each")
                 + " member's folder to its host, and run 'etcd --config-file etcd.yml' in it.",
             joins
-                ? "If its address is new, copy "
-                    + out.resolve(EtcdAccess.ENDPOINTS)
-                    + " into keys/etcd of each signer, and restart one at a time."
+                ? "Never start it under the id of a lost member. If in doubt, use 'adn cluster join'."
                 : "For a new cluster, then give '--etcd "
                     + ShellWord.quote(out)
                     + "' to 'adn cluster init' or 'adn signer add'.",
-            "Keep " + out + " in a safe place. You need it to replace a member."),
+            "Keep " + out + " in a safe place. You need its ca.key to replace a member."),
         new Report(out.toString(), folders));
     return ExitCode.DONE;
   }

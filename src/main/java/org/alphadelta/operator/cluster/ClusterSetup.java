@@ -72,8 +72,8 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
    * @param etcd gives the stopped node a built-in signer, whose state moves there
    */
   public NodeConfig form(
-      String name, ListenAddress listen, Optional<String> linkKey, Optional<EtcdAccess> etcd)
-      throws IOException, ConfigException, KeyFileException {
+      String name, ListenAddress listen, Optional<String> linkKey, Optional<EtcdChoice> etcd)
+      throws IOException, ConfigException, KeyFileException, InterruptedException {
     MachineAddress own = describeMachine(name, HomeFiles.readNodeKey(config).publicKey(), listen);
     if (!config.siblings().isEmpty() && !config.requireOwnMachine().equals(own)) {
       throw OperatorError.usage(
@@ -93,13 +93,13 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     if (formed.hasRemoteSigner() == etcd.isPresent() || !formed.hasSeparateSigner()) {
       throw OperatorError.usage(
           formed.hasRemoteSigner()
-              ? "--etcd is for a built-in signer, but this validator has a remote one. Leave it out, and use 'adn signer add' for several signers."
-              : "The machines of a validator need a signer. Add --etcd DIR for built-in signers (see 'adn cluster etcd'), or --signer LINK_KEY for a remote one.");
+              ? "--member and --etcd are for a built-in signer, but this validator has a remote one. Leave them out, and use 'adn signer add' for several signers."
+              : "The machines of a validator need a signer. Add --member NAME=HOST for built-in signers with a new etcd, or --signer LINK_KEY for a remote one.");
     }
     peerAddressOf(formed);
     requireNotInEnvironment(values.keySet());
     if (etcd.isPresent()) {
-      buildSignerIn(name, etcd.get());
+      etcd.get().use(host(), access -> buildSignerIn(name, access), access -> {});
     }
     HomeFiles.readValidatorId(formed); // fails while the home still has the private key
     write(values);
@@ -126,6 +126,11 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     new StateSharing(signer).moveToEtcd(etcd, name);
   }
 
+  /** Returns this home as the folder of a host, whether or not it has a built-in signer yet. */
+  public ClusterHost host() {
+    return new ClusterHost(config.home(), builtInSigner(), context);
+  }
+
   private SignerHome builtInSigner() {
     return SignerHome.of(config.home().builtInSigner());
   }
@@ -140,7 +145,11 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
       String name, ListenAddress listen, HomeLayout created, Map<String, String> overrides)
       throws IOException, ConfigException, KeyFileException {
     PeerAddress ownPeer = peerAddressOf(config);
-    KeyPair nodeKey = KeyPair.generate(context.shell().random());
+    KeyPair nodeKey =
+        config.hasBuiltInSigner()
+            ? new SiblingKeys(builtInSigner(), context.shell().random())
+                .chooseKey(config, name, listen)
+            : KeyPair.generate(context.shell().random());
     MachineAddress machine = describeMachine(name, nodeKey.publicKey(), listen);
     requireNotInEnvironment(Set.of(ClusterKeys.ADDRESSES.key(), ConfigKeys.P2P_PEERS.key()));
     Pins pins = provePinsOfCurrentChains();
@@ -169,9 +178,7 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     HomeFiles.requireAbsentOrEmpty(created.root());
 
     if (config.hasBuiltInSigner()) {
-      new SignerCreation(builtInSigner(), context.shell())
-          .createSibling(name, created.builtInSigner())
-          .forEach(context.shell()::printNote);
+      host().createSigner(name, created.builtInSigner()).forEach(context.shell()::printNote);
     }
     writeHome(added, nodeKey, pins, values);
     write(listSettings(machine, peer));
@@ -209,6 +216,12 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     }
     values.put(ConfigKeys.P2P_PEERS.key(), formatList(peersWithout(gone)));
     write(values);
+  }
+
+  /** Returns whether this home had that machine's key and addresses before the last change. */
+  public boolean listsAlready(NodeConfig machine) {
+    return config.siblings().contains(machine.requireOwnMachine())
+        && config.p2p().peers().contains(peerAddressOf(machine));
   }
 
   public Optional<MachineAddress> findSibling(String name) {

@@ -1,8 +1,5 @@
 package org.alphadelta.operator.cluster;
 
-import static com.google.common.base.Strings.lenientFormat;
-import static java.util.stream.Collectors.joining;
-
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,56 +17,17 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.FileStatus;
 
 /**
- * Writes the settings and certificates of an etcd for one validator's signers. The folder itself is
- * an {@link EtcdAccess}, and has a folder for each member.
+ * The certificate authority of an etcd for one validator's signers. Its folder is an {@link
+ * EtcdAccess}: a signer's own, or one that also has a folder for each member.
  *
- * <p>The certificates never expire, because nothing would renew them. To replace them, write a new
- * folder.
+ * <p>The certificates never expire, because nothing would renew them.
  */
 public record EtcdSetup(Path folder, SecureRandom random) {
   private static final String AUTHORITY_KEY = "ca.key";
-  private static final int DEFAULT_PORT = 2379;
-
-  private static final String SETTINGS =
-      """
-      # One member of the etcd in which a validator's signers share their state.
-      # Run 'etcd --config-file etcd.yml' in this folder. Never restore its data from a copy.
-      name: "%s"
-      data-dir: data
-      listen-client-urls: https://%s
-      advertise-client-urls: https://%s
-      listen-peer-urls: https://%s
-      initial-advertise-peer-urls: https://%s
-      initial-cluster: %s
-      initial-cluster-state: %s
-
-      # Only the owners of this authority's certificates may connect.
-      client-transport-security: &tls
-        cert-file: member.pem
-        key-file: member.key
-        trusted-ca-file: ca.pem
-        client-cert-auth: true
-      peer-transport-security: *tls
-
-      # adn uses the JSON form of the API.
-      enable-grpc-gateway: true
-      max-request-bytes: 4194304
-
-      # A lost leader stops the signing for one or two election timeouts. Both values are in
-      # milliseconds, and suit members that are less than 25 ms apart.
-      heartbeat-interval: 50
-      election-timeout: 500
-      pre-vote: true
-
-      # Each vote is a write, and etcd keeps old values until it compacts them.
-      auto-compaction-mode: periodic
-      auto-compaction-retention: 1m
-      snapshot-count: 10000
-      logger: zap
-      log-level: warn
-      """;
+  static final int DEFAULT_PORT = 2379;
 
   /** A member, which takes clients on its address, and other members on the next port. */
   public record Member(String name, ListenAddress address) {
@@ -90,20 +48,29 @@ public record EtcdSetup(Path folder, SecureRandom random) {
                       "NAME=HOST or NAME=HOST:PORT, as in m1=10.0.0.1"));
     }
 
-    private String endpoint() {
+    String endpoint() {
       return "https://" + address;
     }
 
-    private ListenAddress peerAddress() {
+    String peerUrl() {
+      return "https://" + peerAddress();
+    }
+
+    /** Returns its entry in {@code initial-cluster}. */
+    String entry() {
+      return name + "=" + peerUrl();
+    }
+
+    ListenAddress peerAddress() {
       return new ListenAddress(address.host(), address.port() + 1);
     }
 
-    private boolean hasHostName() {
+    boolean hasHostName() {
       return !InetAddresses.isInetAddress(address.host());
     }
 
     /** etcd listens only on IP addresses. */
-    private ListenAddress listenOn(ListenAddress advertised) {
+    ListenAddress listenOn(ListenAddress advertised) {
       return hasHostName() ? new ListenAddress("0.0.0.0", advertised.port()) : advertised;
     }
   }
@@ -116,39 +83,78 @@ public record EtcdSetup(Path folder, SecureRandom random) {
    */
   public void write(List<Member> members, boolean joins) throws IOException {
     requireUsable(members, joins);
-    boolean isNew = Files.notExists(folder.resolve(AUTHORITY_KEY));
-    if (isNew && joins) {
-      throw OperatorError.usage(
-          "--join needs the folder that was written for the running etcd, with its ca.key. Give that with --out.");
-    }
-    if (isNew) {
+    if (!hasAuthorityKey()) {
+      if (joins) {
+        throw OperatorError.usage(
+            "--join needs the folder that was written for the running etcd, with its ca.key. Give that with --out.");
+      }
+      HomeFiles.requireAbsentOrEmpty(folder);
       createAuthority();
     }
-    var authority =
-        new CertificateAuthority(
-            PemTls.readKey(pem(EtcdAccess.AUTHORITY), pem(AUTHORITY_KEY)), random);
-    if (Files.notExists(folder.resolve(EtcdAccess.KEY))) {
+    var start =
+        new MemberFolder.FirstStart(members.stream().map(Member::entry).toList(), !joins, random);
+    for (Member member : members) {
+      MemberFolder own = new MemberFolder(folder.resolve(member.name()));
+      issueCertificate(member, own);
+      own.writeSettings(member, start);
+    }
+    writeEndpoints(members.stream().map(Member::endpoint).toList());
+  }
+
+  /** Returns whether this folder can issue certificates. */
+  public boolean hasAuthorityKey() {
+    return FileStatus.exists(folder.resolve(AUTHORITY_KEY));
+  }
+
+  /** Lets another signer's folder issue certificates too, if this one can. */
+  public void copyAuthorityKeyTo(Path target) throws IOException {
+    if (hasAuthorityKey()) {
+      writeFile(target.resolve(AUTHORITY_KEY), Files.readString(folder.resolve(AUTHORITY_KEY)));
+    }
+  }
+
+  /** Writes a new authority and a client's certificate, in place of any earlier ones. */
+  void createAuthority() throws IOException {
+    SyncedFiles.createPrivateDirectory(folder);
+    CertificateAuthority.Issued created = CertificateAuthority.create(random);
+    AtomicFile.ownerOnly(folder.resolve(EtcdAccess.KEY)).delete();
+    writePair(folder.resolve(EtcdAccess.AUTHORITY), folder.resolve(AUTHORITY_KEY), created);
+  }
+
+  /** Fails with exit code 2 if the authority's key is missing, or belongs to another one. */
+  CertificateAuthority readAuthority() {
+    if (!hasAuthorityKey()) {
+      throw OperatorError.usage(
+          "A new member needs a certificate. Copy ca.key to "
+              + folder.resolve(AUTHORITY_KEY)
+              + ", from another signer or from the folder that 'adn cluster etcd' has written.");
+    }
+    return new CertificateAuthority(
+        PemTls.readKey(pem(EtcdAccess.AUTHORITY), pem(AUTHORITY_KEY)), random);
+  }
+
+  /** Writes a member's certificate, and the client's if that is missing. */
+  void issueCertificate(Member member, MemberFolder own) throws IOException {
+    CertificateAuthority authority = readAuthority();
+    if (!FileStatus.exists(folder.resolve(EtcdAccess.KEY))) {
       writePair(
           folder.resolve(EtcdAccess.CERTIFICATE),
           folder.resolve(EtcdAccess.KEY),
           authority.issueClient("adn signer"));
     }
-    for (Member member : members) {
-      Path own = folder.resolve(member.name());
-      SyncedFiles.createPrivateDirectory(own);
-      // A member is also a client: of the other members, and of itself for the JSON API.
-      writePair(
-          own.resolve("member.pem"),
-          own.resolve("member.key"),
-          authority.issueServer(member.name(), member.address().host()));
-      writeFile(
-          own.resolve(EtcdAccess.AUTHORITY),
-          Files.readString(folder.resolve(EtcdAccess.AUTHORITY)));
-      writeFile(own.resolve("etcd.yml"), formatSettings(member, members, joins));
-    }
+    SyncedFiles.createPrivateDirectory(own.root());
+    // A member is also a client: of the other members, and of itself for the JSON API.
+    writePair(
+        own.root().resolve("member.pem"),
+        own.root().resolve("member.key"),
+        authority.issueServer(member.name(), member.address().host()));
     writeFile(
-        folder.resolve(EtcdAccess.ENDPOINTS),
-        members.stream().map(one -> one.endpoint() + "\n").collect(joining()));
+        own.root().resolve(EtcdAccess.AUTHORITY),
+        Files.readString(folder.resolve(EtcdAccess.AUTHORITY)));
+  }
+
+  void writeEndpoints(List<String> urls) {
+    writeFile(folder.resolve(EtcdAccess.ENDPOINTS), String.join("\n", urls) + "\n");
   }
 
   /** Returns the members whose addresses the folder's list lacks, or none if it has no list. */
@@ -181,27 +187,6 @@ public record EtcdSetup(Path folder, SecureRandom random) {
     }
   }
 
-  private void createAuthority() throws IOException {
-    HomeFiles.requireAbsentOrEmpty(folder);
-    SyncedFiles.createPrivateDirectory(folder);
-    writePair(
-        folder.resolve(EtcdAccess.AUTHORITY),
-        folder.resolve(AUTHORITY_KEY),
-        CertificateAuthority.create(random));
-  }
-
-  private static String formatSettings(Member member, List<Member> all, boolean joins) {
-    return lenientFormat(
-        SETTINGS,
-        member.name(),
-        member.listenOn(member.address()),
-        member.address(),
-        member.listenOn(member.peerAddress()),
-        member.peerAddress(),
-        all.stream().map(one -> one.name() + "=https://" + one.peerAddress()).collect(joining(",")),
-        joins ? "existing" : "new");
-  }
-
   /** The key comes last, because it marks the pair as complete. */
   private static void writePair(Path certificate, Path key, CertificateAuthority.Issued issued) {
     writeFile(certificate, issued.certificate());
@@ -213,6 +198,6 @@ public record EtcdSetup(Path folder, SecureRandom random) {
   }
 
   private PemTls.Source pem(String name) {
-    return new PemTls.Source("--out", folder.resolve(name));
+    return new PemTls.Source("etcd", folder.resolve(name));
   }
 }

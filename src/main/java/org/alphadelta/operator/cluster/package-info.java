@@ -1,4 +1,4 @@
-/** Forms, grows and shrinks a cluster of machines that share a remote signer. */
+/** Forms, grows and shrinks a cluster, and the etcd of its signers. */
 @NullMarked
 package org.alphadelta.operator.cluster;
 
