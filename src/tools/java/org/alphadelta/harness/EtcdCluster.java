@@ -89,7 +89,8 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
     terminal.adn("cluster etcd --out %s %s", folder, members);
   }
 
-  private static int reserveAdjacentPorts(int nearPort) {
+  /** Returns the first of two free ports. */
+  public static int reserveAdjacentPorts(int nearPort) {
     List<Integer> pair;
     do {
       pair = Ports.free(2, nearPort);

@@ -1,25 +1,27 @@
 package org.alphadelta.app.siblings;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.alphadelta.app.Runbook;
 import org.alphadelta.cli.Cli;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.harness.Waiting;
-import org.alphadelta.signer.etcd.EtcdAccess;
+import org.alphadelta.signer.store.SignerHome;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,36 +31,39 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Causes each trouble of docs/runbooks/cluster.md#trouble-with-etcd in three real members, and
- * types the commands of its section. The chain needs the machine's validator, so a new block shows
- * that it signs. All tests share one network, and leave it healthy.
+ * Causes each trouble of docs/runbooks/cluster.md#trouble-with-etcd on three hosts, and types the
+ * commands of its section. Only the first host runs its node. The chain needs that validator, so a
+ * new block shows that it signs. All tests share one network, and leave it healthy.
  */
 @Tag("full")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EtcdRunbookIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final int MEMBERS = 3;
+  private static final String FIRST = "v2";
+  private static final List<String> OTHERS = List.of("m2", "m3");
+  private static final String[] ALL = {FIRST, "m2", "m3"};
 
   private final Cli cli = new Cli();
-  private Path directory;
   private LiveNetwork network;
-  private EtcdCluster etcd;
-  private List<URI> endpoints;
+  private EtcdHosts hosts;
   private LiveMember peer;
   private LiveMember machine;
 
   @BeforeAll
-  void start(@TempDir Path shared) throws IOException {
-    assumeTrue(EtcdCluster.isInstalled(), "etcd or etcdctl is missing");
-    directory = shared;
+  void growWhileTheValidatorSigns(@TempDir Path directory) throws IOException {
+    assumeTrue(EtcdCluster.isOnPath("etcd"), "etcd is missing");
     network = LiveNetwork.found(directory, 2, 1_000);
     peer = network.members().getFirst();
     machine = network.members().getLast();
-    etcd = EtcdCluster.start(directory.resolve("etcd"), MEMBERS);
-    endpoints = EtcdAccess.read(etcd.folder()).endpoints();
-    String listen = "127.0.0.1:" + Ports.free(1, machine.p2pPort()).getFirst();
-    LiveCluster.run(machine, "init --machine m1 --listen %s --etcd %s", listen, etcd.folder());
+    hosts = new EtcdHosts(directory);
+    hosts.form(FIRST, "m2", "m3");
     network.members().forEach(network::start);
+    for (String other : OTHERS) {
+      hosts.beginJoin(other, "").exitsWith(ExitCode.CANNOT_TELL);
+      awaitBlocks();
+      hosts.start(other);
+      hosts.run(other, "join").exitsWith(0);
+    }
     awaitBlocks();
   }
 
@@ -67,8 +72,8 @@ class EtcdRunbookIT {
     if (network != null) {
       network.close();
     }
-    if (etcd != null) {
-      etcd.close();
+    if (hosts != null) {
+      hosts.close();
     }
   }
 
@@ -81,58 +86,72 @@ class EtcdRunbookIT {
 
   @Test
   void signingResumesByItselfWhenEtcdIsBack() {
-    etcd.kill(0);
-    etcd.kill(1);
+    hosts.kill(FIRST, "m2");
 
     awaitCondition("etcd-away");
-    etcd.startAll();
-    follow("etcd is away");
+    hosts.start(FIRST);
+    hosts.start("m2");
   }
 
   @Test
   void aSlowEtcdIsReportedWhileItLasts() {
+    hosts.kill(ALL);
+    List<Process> members = startAll();
     await(
         "etcd-slow",
         () -> {
-          IntStream.range(0, MEMBERS).forEach(member -> etcd.setFrozen(member, true));
-          shell("sleep 0.4");
-          IntStream.range(0, MEMBERS).forEach(member -> etcd.setFrozen(member, false));
+          members.forEach(member -> hosts.setFrozen(member, true));
+          SystemCommand.run(List.of("sleep", "0.4"));
+          members.forEach(member -> hosts.setFrozen(member, false));
           return conditions().contains("etcd-slow");
         });
-    follow("etcd is slow");
   }
 
   @Test
-  void theWarningAboutTheQuotaEndsWhenTheSpaceIsFreed() {
-    etcd.close();
-    shell("echo 'quota-backend-bytes: 20000000' | tee -a etcd/*/etcd.yml");
-    etcd.startAll();
-
-    shell("for i in $(seq 11); do yes | head -c 1000000 | etcdctl put other/$i; done");
+  void theWarningAboutTheQuotaEndsWhenTheSpaceIsFreed() throws IOException {
+    hosts.kill(ALL);
+    for (String host : ALL) {
+      Files.writeString(
+          hosts.home(host).resolve("etcd/etcd.yml"),
+          "quota-backend-bytes: 20000000\n",
+          StandardOpenOption.APPEND);
+    }
+    startAll();
+    for (int i = 0; i < 11; i++) {
+      assertThat(hosts.tryPut(FIRST, "other", new byte[1_000_000])).isTrue();
+    }
 
     awaitCondition("etcd-near-quota");
     awaitBlocks();
-    shell("etcdctl del --prefix other/");
-    follow("etcd is near its quota");
+    follow("etcd-is-near-its-quota", FIRST, "");
   }
 
   @Test
-  void aMemberThatHasLostItsDataIsReplaced() {
-    etcd.kill(1);
-    shell("rm -r etcd/e1");
+  void aMemberThatHasLostItsDataIsReplaced() throws IOException {
+    hosts.loseData("m2");
 
     awaitCondition("etcd-member-lost");
     awaitBlocks();
-    follow("A member is lost");
-    etcd.startAll();
+    hosts.beginJoin("m2", "").exitsWith(ExitCode.CANNOT_TELL);
+    hosts.start("m2");
+    follow("a-member-is-lost", "m2", "");
   }
 
   @Test
-  void aRestoredSnapshotSuspendsTheValidatorUntilItIsRecovered() {
-    Runnable restore = etcd.takeSnapshot();
+  void restoredDisksSuspendTheValidatorUntilItIsRecovered() throws IOException {
+    hosts.kill(ALL);
+    for (String host : ALL) {
+      Directories.copy(hosts.home(host).resolve("etcd"), hosts.home(host + "-copy"));
+    }
+    startAll();
     awaitBlocks();
 
-    restore.run();
+    hosts.kill(ALL);
+    for (String host : ALL) {
+      Directories.delete(hosts.home(host).resolve("etcd"));
+      Files.move(hosts.home(host + "-copy"), hosts.home(host).resolve("etcd"));
+    }
+    startAll();
 
     awaitCondition("etcd-rolled-back");
     long stalled = peer.newestHeight();
@@ -142,78 +161,86 @@ class EtcdRunbookIT {
     await("the stall", () -> conditions().contains("chain-stalled"));
     assertThat(peer.newestHeight()).isLessThanOrEqualTo(stalled + 1);
     network.stop(List.of(machine));
-    recover();
-  }
-
-  @Test
-  void aForgedValueStopsTheSigningUntilEtcdIsReplaced() {
-    shell("etcdctl put $(etcdctl get --prefix --keys-only adn/ | grep /state/validator) forged");
-
-    awaitCondition("etcd-forged");
-    network.stop(List.of(machine));
-    etcd.close();
-    shell("mv etcd evidence");
-    type("adn cluster etcd --out " + etcd.folder() + " " + formatMembers());
-    etcd.startAll();
-    shell("cp etcd/{endpoints,ca.pem,client.pem,client.key} v2/signer/keys/etcd");
-    recover();
-  }
-
-  private void recover() {
-    follow("etcd has gone back in time");
+    recover(FIRST);
     network.start(machine);
   }
 
-  /** Types the commands of a section, with the addresses and folders of this network. */
-  private void follow(String heading) {
-    List<String> commands = commandsOf("### " + heading);
+  @Test
+  void aLostMajorityNeedsNoKeyOfTheAuthority() throws IOException {
+    hosts.kill(ALL);
+    for (String other : OTHERS) {
+      Directories.delete(hosts.home(other));
+    }
+    Files.delete(accessOf(FIRST).resolve("ca.key"));
+    hosts.run(FIRST, "refound --yes").exitsWith(ExitCode.SAFETY_STOP);
+    network.stop(List.of(machine));
+
+    refound();
+    recover(FIRST);
+    network.start(machine);
+
+    awaitBlocks();
+    for (String other : OTHERS) {
+      hosts.add(FIRST, other, " --replace").exitsWith(0);
+      hosts.join(other);
+    }
+  }
+
+  @Test
+  void aForgedValueStopsTheSigningUntilEtcdIsReplaced() throws IOException {
+    String validator = SignerHome.locate(machine.home()).readSettings().identity().hex();
+    assertThat(hosts.tryPut(FIRST, "adn/" + validator + "/state/validator", "?".getBytes(UTF_8)))
+        .isTrue();
+
+    awaitCondition("etcd-forged");
+    network.stop(List.of(machine));
+    hosts.kill(ALL);
+    String authority = Files.readString(accessOf(FIRST).resolve("ca.pem"));
+    Files.delete(accessOf(FIRST).resolve("ca.key"));
+    refound();
+    assertThat(accessOf(FIRST).resolve("ca.pem")).content().isNotEqualTo(authority);
+    assertThat(machine.home().resolve("etcd/data/former-member/wal")).isNotEmptyDirectory();
+    for (String other : OTHERS) {
+      Directories.delete(accessOf(other));
+      Directories.copy(accessOf(FIRST), accessOf(other));
+    }
+    List.of(ALL).forEach(this::recover);
+    network.start(machine);
+    OTHERS.forEach(hosts::join);
+  }
+
+  private Path accessOf(String host) {
+    return SignerHome.locate(hosts.home(host)).etcdFolder();
+  }
+
+  private List<Process> startAll() {
+    List<Process> members = new ArrayList<>();
+    List.of(ALL).forEach(host -> members.add(hosts.start(host)));
+    List.of(ALL).forEach(hosts::awaitWorking);
+    return members;
+  }
+
+  private void refound() {
+    follow("found-a-new-etcd", FIRST, " --yes");
+    hosts.start(FIRST);
+    hosts.awaitWorking(FIRST);
+  }
+
+  private void recover(String host) {
+    follow("etcd-has-gone-back-in-time", host, " --wait 1 --accept-double-signing --yes");
+  }
+
+  /** Types the commands of a section on one host. */
+  private void follow(String anchor, String host, String options) {
+    List<String> commands = Runbook.named("cluster").section(anchor).commands();
     assertThat(commands).isNotEmpty();
     for (String command : commands) {
       String line =
           command
-              .replace(" ID", " $(etcdctl member list | grep ', e1,' | cut -d, -f1)")
-              .replace("add m2", "add e1")
-              .replace("10.0.0.2:2380", "127.0.0.1:" + (endpoints.get(1).getPort() + 1))
-              .replace("m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3", formatMembers())
-              .replace("http://10.0.0.9:4180", peer.node() + " --accept-double-signing --yes")
-              .replace("--out etcd", "--out " + etcd.folder())
-              .replace("node1", machine.home().toString());
-      if (line.startsWith("adn ")) {
-        type(line);
-      } else {
-        shell(line);
-      }
+              .replaceAll("node[12]", hosts.home(host).toString())
+              .replace("http://10.0.0.9:4180", peer.node().toString());
+      cli.run((Object[]) Runbook.arguments(line + options)).exitsWith(0);
     }
-  }
-
-  private static List<String> commandsOf(String heading) {
-    return Runbook.named("cluster")
-        .text()
-        .lines()
-        .dropWhile(line -> !line.equals(heading))
-        .skip(1)
-        .takeWhile(line -> !line.startsWith("#"))
-        .filter(line -> line.startsWith("    "))
-        .map(String::strip)
-        .toList();
-  }
-
-  private void type(String line) {
-    cli.run((Object[]) Runbook.arguments(line)).exitsWith(0);
-  }
-
-  /** Runs a line in the network's directory, after the runbook's variables for etcdctl. */
-  private void shell(String line) {
-    List<String> script = new ArrayList<>(List.of("cd " + directory));
-    commandsOf("## Trouble with etcd").stream()
-        .filter(command -> command.startsWith("export "))
-        .forEach(script::add);
-    script.add(line);
-    SystemCommand.run(List.of("bash", "-ec", String.join("\n", script)));
-  }
-
-  private String formatMembers() {
-    return "e0=%s e1=%s e2=%s".formatted(endpoints.toArray()).replace("https://", "");
   }
 
   private List<String> conditions() {
