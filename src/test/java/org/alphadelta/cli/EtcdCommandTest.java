@@ -17,7 +17,7 @@ class EtcdCommandTest {
     cli.type(command, folder).exitsWith(0);
     String key = Files.readString(folder.resolve("m1/member.key"));
 
-    assertThat(cli.type(command, folder).exitsWith(6).err()).contains("--join");
+    assertThat(cli.type(command, folder).exitsWith(6).err()).contains("adn cluster join");
     cli.type("cluster etcd --out %s --join m1=10.0.0.1", folder).exitsWith(2);
 
     assertThat(Files.readAllLines(folder.resolve("endpoints"))).hasSize(3);

@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdClient;
-import org.alphadelta.signer.etcd.Members;
-import org.alphadelta.signer.etcd.Membership;
+import org.alphadelta.signer.etcd.MemberStates;
+import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
@@ -26,31 +25,46 @@ public final class EtcdAdmin implements AutoCloseable {
   public record Freed(long beforeBytes, long afterBytes, List<String> skipped) {}
 
   private final EtcdClient client;
+  private final List<URI> endpoints;
 
   EtcdAdmin(EtcdAccess access) {
     this.client = new EtcdClient(access);
+    this.endpoints = access.endpoints();
   }
 
   /** Returns the list of the signers' own etcd. Fails with exit code 13 if that does not work. */
-  static Membership requireList(Members found) {
-    return found
-        .membership()
-        .orElseThrow(
-            () ->
-                new OperatorError(
-                    ExitCode.NOT_READY,
-                    "etcd has no majority, or this host cannot reach it. See docs/runbooks/cluster.md#etcd-is-away."));
+  MemberList requireList(MemberStates found, StateSharing sharing) {
+    if (found.list().isPresent()) {
+      return found.list().get();
+    }
+    // An etcd of release 0.5.0 is on record only once it is complete, which it is not during a join.
+    if (sharing.findRecordedEtcd().isEmpty()) {
+      for (URI endpoint : endpoints) {
+        if (answersRead(endpoint.toString())) {
+          return client.listMembers(endpoint, PROBE_TIMEOUT);
+        }
+      }
+    }
+    throw new OperatorError(
+        ExitCode.NOT_READY,
+        "etcd has no majority, or this host cannot reach it. See docs/runbooks/cluster.md#etcd-is-away.");
+  }
+
+  /** Returns the voters that work, of which there is at least one. */
+  List<MemberList.Member> requireWorking(MemberList list) {
+    List<MemberList.Member> working = list.voters().stream().filter(this::works).toList();
+    if (working.isEmpty()) {
+      throw new Register.Unavailable("No member answers at the address that it advertises.");
+    }
+    return working;
   }
 
   /** Drops all old values, shrinks the file of each member that works, and allows writes again. */
   public static Freed freeSpace(SignerHome signer) {
     StateSharing sharing = new StateSharing(signer);
-    Membership list = requireList(sharing.inspectEtcd());
     try (EtcdAdmin admin = new EtcdAdmin(sharing.etcdAccess())) {
-      List<Membership.Member> working = list.voters().stream().filter(admin::works).toList();
-      if (working.isEmpty()) {
-        throw new Register.Unavailable("no member answers at the address that it advertises");
-      }
+      MemberList list = admin.requireList(sharing.inspectEtcd(), sharing);
+      List<MemberList.Member> working = admin.requireWorking(list);
       long before = admin.readLargestSize(working);
       admin.compact(working.getFirst());
       // A member answers nothing meanwhile, so they take turns.
@@ -65,14 +79,14 @@ public final class EtcdAdmin implements AutoCloseable {
     }
   }
 
-  private long readLargestSize(List<Membership.Member> members) {
+  private long readLargestSize(List<MemberList.Member> members) {
     return members.stream()
         .mapToLong(one -> readStatus(urlOf(one)).path("dbSize").asLong())
         .max()
         .orElse(0);
   }
 
-  private void compact(Membership.Member through) {
+  private void compact(MemberList.Member through) {
     String revision = read(urlOf(through)).at("/header/revision").asText();
     try {
       change(
@@ -87,7 +101,7 @@ public final class EtcdAdmin implements AutoCloseable {
   }
 
   /** An alarm for corruption stays, because free space does not cure that. */
-  private void disarmAlarms(Membership.Member through) {
+  private void disarmAlarms(MemberList.Member through) {
     JsonNode raised =
         client.call(urlOf(through), "/v3/maintenance/alarm", EtcdClient.request(), CHANGE_TIMEOUT);
     for (JsonNode alarm : raised.path("alarms")) {
@@ -104,7 +118,7 @@ public final class EtcdAdmin implements AutoCloseable {
   }
 
   /** Returns whether this very member answers a read that needs a majority. */
-  boolean works(Membership.Member member) {
+  private boolean works(MemberList.Member member) {
     try {
       return !member.clientUrls().isEmpty()
           && read(urlOf(member)).at("/header/member_id").asText().equals(member.id());
@@ -113,12 +127,11 @@ public final class EtcdAdmin implements AutoCloseable {
     }
   }
 
-  /** Like {@link #works}, for whichever member has this address. The deadline keeps a failure. */
-  boolean answersRead(String endpoint, Deadline deadline) {
+  /** Like {@link #works}, for whichever member has this address. */
+  boolean answersRead(String endpoint) {
     try {
       return read(URI.create(endpoint)).has("header");
     } catch (Register.Unavailable silent) {
-      deadline.recordFailure(toOperatorError(silent));
       return false;
     }
   }
@@ -129,7 +142,7 @@ public final class EtcdAdmin implements AutoCloseable {
   }
 
   /** Returns how much of the log a member has applied, or empty if it does not answer. */
-  Optional<Long> findProgress(Membership.Member member) {
+  Optional<Long> findProgress(MemberList.Member member) {
     try {
       return member.clientUrls().stream()
           .findFirst()
@@ -146,22 +159,22 @@ public final class EtcdAdmin implements AutoCloseable {
   }
 
   /** The read makes the member apply all earlier changes first. */
-  Membership list(Membership.Member through) {
+  MemberList list(MemberList.Member through) {
     var unused = read(urlOf(through));
     return client.listMembers(urlOf(through), PROBE_TIMEOUT);
   }
 
   /** Throws {@link Register.Unavailable} if the change is refused, or its outcome is unknown. */
-  void change(Membership.Member through, String path, ObjectNode request) {
+  void change(MemberList.Member through, String path, ObjectNode request) {
     var unused = client.call(urlOf(through), "/v3/" + path, request, CHANGE_TIMEOUT);
   }
 
-  private static URI urlOf(Membership.Member member) {
+  private static URI urlOf(MemberList.Member member) {
     return URI.create(member.clientUrls().getFirst());
   }
 
   /** A member that has never started has no name. */
-  static String nameOf(Membership.Member member) {
+  static String nameOf(MemberList.Member member) {
     return member.name().isEmpty() ? String.join(" ", member.peerUrls()) : member.name();
   }
 

@@ -179,7 +179,7 @@ public record EtcdFounding(ClusterHost host, Member member) {
       throws IOException, InterruptedException {
     Deadline deadline = new Deadline(START_SECONDS);
     try (EtcdAdmin admin = new EtcdAdmin(access)) {
-      while (!admin.answersRead(member.endpoint(), deadline)) {
+      while (!admin.answersRead(member.endpoint())) {
         if (!etcd.isAlive()) {
           throw new OperatorError(
               ExitCode.NOT_READY,

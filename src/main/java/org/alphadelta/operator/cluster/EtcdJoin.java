@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.signer.etcd.EtcdClient;
-import org.alphadelta.signer.etcd.Membership;
-import org.alphadelta.signer.etcd.Membership.Member;
+import org.alphadelta.signer.etcd.MemberList;
+import org.alphadelta.signer.etcd.MemberList.Member;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.StateSharing;
 
@@ -64,11 +64,8 @@ public final class EtcdJoin implements AutoCloseable {
       ClusterHost.requireLocal(own);
     }
     try {
-      Membership found = EtcdAdmin.requireList(sharing.followEtcd());
-      List<Member> working = found.voters().stream().filter(admin::works).toList();
-      if (working.isEmpty()) {
-        throw new Register.Unavailable("no member answers at the address that it advertises");
-      }
+      MemberList found = admin.requireList(sharing.followEtcd(), sharing);
+      List<Member> working = admin.requireWorking(found);
       Member through = working.getFirst();
       if (working.stream().noneMatch(this::hasOwnAddress)) {
         if (found.members().stream().noneMatch(this::isOwnLearner)) {
@@ -103,7 +100,7 @@ public final class EtcdJoin implements AutoCloseable {
 
   /** Returns the members that must leave first. None of them works, and all that stay do. */
   private List<Member> choosePredecessors(
-      Membership found, List<Member> working, Consumer<String> confirmation) {
+      MemberList found, List<Member> working, Consumer<String> confirmation) {
     var unused = host.authority().readAuthority();
     List<Member> leaving = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
@@ -144,7 +141,7 @@ public final class EtcdJoin implements AutoCloseable {
     return leaving;
   }
 
-  private static void requireMajorityStays(Membership found, List<Member> working) {
+  private static void requireMajorityStays(MemberList found, List<Member> working) {
     int voters = found.voters().size();
     if (working.size() == voters && voters >= FULL_SIZE) {
       throw OperatorError.no(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.cli.Typed;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.EtcdCluster;
@@ -23,7 +23,7 @@ import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdClient;
-import org.alphadelta.signer.etcd.Membership;
+import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.SignerHome;
 
@@ -72,9 +72,7 @@ final class EtcdHosts implements AutoCloseable {
 
   /** Runs a command of {@code adn cluster} in the host's home. */
   Cli.Outcome run(String host, String command, Object... values) {
-    return cli.type(
-        "cluster %s --home %s -o json",
-        List.of(Typed.words(command, values)), home(host));
+    return cli.run(Terminal.words("cluster %s --home %s -o json", Terminal.words(command, values), home(host)).toArray());
   }
 
   Cli.Outcome init(String host, String etcdOption) {
@@ -165,7 +163,7 @@ final class EtcdHosts implements AutoCloseable {
     return EtcdClient.request().put("key", key.getBytes(UTF_8));
   }
 
-  Membership list(String host) {
+  MemberList list(String host) {
     try (EtcdClient client = connect(host)) {
       return client.listMembers(endpoint(host), CALL_TIMEOUT);
     }

@@ -14,7 +14,7 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.LiveNetwork;
-import org.alphadelta.signer.etcd.Membership;
+import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
 import org.junit.jupiter.api.AfterEach;
@@ -74,7 +74,7 @@ class EtcdMembersIT {
   @Test
   void eachFoundingHasItsOwnIdAndCannotBeRepeatedByAStart() throws Exception {
     hosts.form("m1");
-    Membership first = hosts.list("m1");
+    MemberList first = hosts.list("m1");
     hosts.init("m1", "--member " + hosts.member("m1")).exitsWith(0);
     hosts.run("m1", "refound --yes").exitsWith(ExitCode.NO);
 
@@ -94,8 +94,8 @@ class EtcdMembersIT {
   void aReturningMemberCannotOverwriteAnEtcdThatWasWrittenAgain() throws Exception {
     Path folder = directory.resolve("etcd");
     List<String> names = List.of("m1", "m2", "m3");
-    List<String> members = names.stream().map(hosts::member).toList();
-    cli.type("cluster etcd --out %s %s", folder, members).exitsWith(0);
+    String members = String.join(" ", names.stream().map(hosts::member).toList());
+    cli.type("cluster etcd --out %s " + members, folder).exitsWith(0);
     names.forEach(name -> hosts.startIn(name, folder.resolve(name)));
     EtcdHosts.await("etcd", () -> hosts.init("m1", "--etcd " + folder).exitCode() == 0);
     String oldCluster = hosts.list("m1").cluster();
@@ -107,7 +107,7 @@ class EtcdMembersIT {
     Directories.delete(folder.resolve("m1"));
     Directories.delete(folder.resolve("m2"));
 
-    cli.type("cluster etcd --yes --out %s %s", folder, members).exitsWith(0);
+    cli.type("cluster etcd --yes --out %s " + members, folder).exitsWith(0);
     hosts.startIn("m3", returning);
     hosts.startIn("m1", folder.resolve("m1"));
     hosts.startIn("m2", folder.resolve("m2"));
@@ -123,11 +123,10 @@ class EtcdMembersIT {
     hosts.form("m1", "m2", "m3");
     hosts.beginJoin("m2", "").exitsWith(ExitCode.CANNOT_TELL);
     hosts.start("m2");
-    EtcdHosts.await("its start", () -> hosts.list("m1").members().getFirst().name().equals("m1"));
     EtcdHosts.await("its answer", () -> hosts.beginJoin("m3", "").exitCode() == ExitCode.NO);
     hosts.kill("m2");
 
-    hosts.run("m2", "join --wait 2").exitsWith(ExitCode.CANNOT_TELL);
+    hosts.run("m2", "join --wait 2s").exitsWith(ExitCode.CANNOT_TELL);
 
     assertThat(voters()).containsExactly("m1");
     assertThat(hosts.tryPut("m1", "key", VALUE)).isTrue();
@@ -142,7 +141,7 @@ class EtcdMembersIT {
     hosts.form("m1", "m2", "m3");
     hosts.join("m2");
     hosts.join("m3");
-    Membership before = hosts.list("m1");
+    MemberList before = hosts.list("m1");
     Path spare = directory.resolve("spare");
     for (String other : List.of(hosts.member("m4"), hosts.member("m4").replace("m4", "m2"))) {
       hosts.run("m1", "join --yes --out %s --member %s", spare, other).exitsWith(ExitCode.NO);
@@ -165,7 +164,7 @@ class EtcdMembersIT {
         .content()
         .contains("m2=" + added.path("node_key").asText());
     assertThat(voters()).containsExactly("m1", "m2", "m3");
-    assertThat(before.members()).extracting(Membership.Member::id).doesNotContain(idOf("m2"));
+    assertThat(before.members()).extracting(MemberList.Member::id).doesNotContain(idOf("m2"));
   }
 
   @Test
@@ -252,7 +251,7 @@ class EtcdMembersIT {
 
   private List<String> voters() {
     hosts.awaitWorking("m1");
-    return hosts.list("m1").voters().stream().map(Membership.Member::name).toList();
+    return hosts.list("m1").voters().stream().map(MemberList.Member::name).toList();
   }
 
   private String idOf(String name) {
