@@ -70,7 +70,7 @@ final class AddCommand extends AdnCommand {
   @Option(
       names = "--replace",
       description =
- "Replace the machine of this name, whose home is lost. Its built-in signer can then sign nothing.")
+          "Replace the machine of this name, whose home is lost. Its built-in signer can then sign nothing.")
   private boolean replaces;
 
   @Option(
@@ -162,7 +162,8 @@ final class AddCommand extends AdnCommand {
         boolean needsIntroduction) {}
     print(
         lines,
-        new Report(machine, added.home().toString(), signerNode, nodeKey, asPeer, needsIntroduction));
+        new Report(
+            machine, added.home().toString(), signerNode, nodeKey, asPeer, needsIntroduction));
   }
 
   /** Says how the sentries and the other machines learn of a new node key or address. */
@@ -171,7 +172,9 @@ final class AddCommand extends AdnCommand {
     List<String> lines = new ArrayList<>();
     if (!added.settings().get(ConfigKeys.P2P_SENTRIES).isEmpty()) {
       lines.add(
-          "On each sentry, add " + own.nodeKey().hex() + " to adn.p2p.guarded-peers, and restart it.");
+          "On each sentry, add "
+              + own.nodeKey().hex()
+              + " to adn.p2p.guarded-peers, and restart it.");
     }
     for (MachineAddress other : creator.siblings()) {
       if (!other.name().equals(machine)) {

@@ -44,8 +44,7 @@ final class ClusterInitCommand extends AdnCommand {
       names = "--listen",
       required = true,
       paramLabel = "HOST:PORT",
-      description =
-          "Address at which the other machines reach this machine.")
+      description = "Address at which the other machines reach this machine.")
   private String listen = "";
 
   @Option(

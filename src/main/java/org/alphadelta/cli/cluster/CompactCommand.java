@@ -29,7 +29,8 @@ final class CompactCommand extends AdnCommand {
     record Report(long beforeBytes, long afterBytes, List<String> skipped) {}
     print(
         lenientFormat(
-            "etcd had %s KiB, and now has %s KiB.", freed.beforeBytes() >> 10, freed.afterBytes() >> 10),
+            "etcd had %s KiB, and now has %s KiB.",
+            freed.beforeBytes() >> 10, freed.afterBytes() >> 10),
         new Report(freed.beforeBytes(), freed.afterBytes(), freed.skipped()));
     return ExitCode.DONE;
   }

@@ -75,7 +75,8 @@ final class JoinCommand extends AdnCommand {
                     + folder.resolve("etcd.yml")
                     + " to its host again, so that the member cannot start without its data."));
     if (voters.size() == EtcdJoin.FULL_SIZE - 1) {
-      lines.add("The loss of either stops the validator, so run this command on the third host now.");
+      lines.add(
+          "The loss of either stops the validator, so run this command on the third host now.");
     }
     record Report(String member, List<String> members) {}
     print(lines, new Report(own.name(), voters));

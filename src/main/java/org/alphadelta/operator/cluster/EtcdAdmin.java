@@ -10,8 +10,8 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdClient;
-import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.MemberList;
+import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
@@ -37,7 +37,8 @@ public final class EtcdAdmin implements AutoCloseable {
     if (found.list().isPresent()) {
       return found.list().get();
     }
-    // An etcd of release 0.5.0 is on record only once it is complete, which it is not during a join.
+    // An etcd of release 0.5.0 is on record only once it is complete, which it is not during a
+    // join.
     if (sharing.findRecordedEtcd().isEmpty()) {
       for (URI endpoint : endpoints) {
         if (answersRead(endpoint.toString())) {
@@ -73,7 +74,10 @@ public final class EtcdAdmin implements AutoCloseable {
       return new Freed(
           before,
           admin.readLargestSize(working),
-          list.members().stream().filter(one -> !working.contains(one)).map(EtcdAdmin::nameOf).toList());
+          list.members().stream()
+              .filter(one -> !working.contains(one))
+              .map(EtcdAdmin::nameOf)
+              .toList());
     } catch (Register.Unavailable failure) {
       throw toOperatorError(failure);
     }

@@ -20,11 +20,16 @@ public interface EtcdChoice {
     }
     if (member.isPresent()) {
       EtcdSetup.Member first = EtcdSetup.Member.parse(member.get());
-      return Optional.of((host, moveState, then) -> new EtcdFounding(host, first).foundFirst(moveState, then));
+      return Optional.of(
+          (host, moveState, then) -> new EtcdFounding(host, first).foundFirst(moveState, then));
     }
-    return folder.map(EtcdAccess::read).map(etcd -> (host, moveState, then) -> {
-moveState.run(etcd);
-then.run(etcd);
-});
+    return folder
+        .map(EtcdAccess::read)
+        .map(
+            etcd ->
+                (host, moveState, then) -> {
+                  moveState.run(etcd);
+                  then.run(etcd);
+                });
   }
 }

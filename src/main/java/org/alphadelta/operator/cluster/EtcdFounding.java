@@ -24,8 +24,8 @@ import org.alphadelta.storage.disk.HomeLock;
 /**
  * Founds an etcd whose only member is on this host. The others {@linkplain EtcdJoin join} later.
  *
- * <p>The command runs the member's first start itself, from a temporary folder. So the service never
- * sees settings with which it could found the same etcd again.
+ * <p>The command runs the member's first start itself, from a temporary folder. So the service
+ * never sees settings with which it could found the same etcd again.
  */
 public record EtcdFounding(ClusterHost host, Member member) {
   private static final int START_SECONDS = 60;
@@ -57,7 +57,8 @@ public record EtcdFounding(ClusterHost host, Member member) {
       clearFolder();
       authority.createAuthority();
       prepare(authority);
-    } else if (!FileStatus.exists(firstSettings()) || host.memberFolder().findMember().isPresent()) {
+    } else if (!FileStatus.exists(firstSettings())
+        || host.memberFolder().findMember().isPresent()) {
       EtcdAccess own = EtcdAccess.read(host.signer().etcdFolder());
       if (!isEndpointOf(own)) {
         throw OperatorError.usage(
@@ -78,8 +79,8 @@ public record EtcdFounding(ClusterHost host, Member member) {
   }
 
   /**
-   * Founds an empty etcd for a stopped signer whose etcd has lost its majority. Fails with exit code
-   * 3 if that one works.
+   * Founds an empty etcd for a stopped signer whose etcd has lost its majority. Fails with exit
+   * code 3 if that one works.
    *
    * @param confirmation receives a warning before anything changes, and throws to cancel
    * @return whether other signers need new files, because the address or the authority is new. A
@@ -92,8 +93,7 @@ public record EtcdFounding(ClusterHost host, Member member) {
       StateSharing sharing = new StateSharing(host.signer());
       EtcdAccess files = EtcdAccess.read(host.signer().etcdFolder());
       boolean isNewAddress =
-          !isEndpointOf(
-              sharing.findRecordedEtcd().map(files::withVotersOf).orElse(files));
+          !isEndpointOf(sharing.findRecordedEtcd().map(files::withVotersOf).orElse(files));
       // A call that was interrupted while it wrote new certificates has left no key.
       boolean canAsk = FileStatus.exists(host.signer().etcdFolder().resolve(EtcdAccess.KEY));
       if (canAsk && sharing.inspectEtcd().healthy() > 0) {

@@ -20,8 +20,8 @@ import org.alphadelta.signer.store.StateSharing;
 
 /**
  * Gives a host a member of the signers' etcd, in place of a lost one if there are three. The member
- * gets a new id, copies the data as a learner, and gets its vote once it has caught up. So etcd never
- * waits for a member that does not run.
+ * gets a new id, copies the data as a learner, and gets its vote once it has caught up. So etcd
+ * never waits for a member that does not run.
  *
  * <p>Each step follows from etcd's list and the member's folder, so a repeated call continues an
  * interrupted one. Not thread-safe.
@@ -121,7 +121,10 @@ public final class EtcdJoin implements AutoCloseable {
       }
       if (!isOwn) {
         warnings.add(
-            nameOf(other) + " does not answer, and " + own.name() + " will take its place for good.");
+            nameOf(other)
+                + " does not answer, and "
+                + own.name()
+                + " will take its place for good.");
       }
       leaving.add(other);
     }
@@ -145,7 +148,9 @@ public final class EtcdJoin implements AutoCloseable {
     int voters = found.voters().size();
     if (working.size() == voters && voters >= FULL_SIZE) {
       throw OperatorError.no(
-          "etcd has " + voters + " members that work, and needs no more. To move one, stop it first.");
+          "etcd has "
+              + voters
+              + " members that work, and needs no more. To move one, stop it first.");
     }
     if (2 * working.size() <= voters || working.size() < voters - 1) {
       throw OperatorError.no(
@@ -196,7 +201,8 @@ public final class EtcdJoin implements AutoCloseable {
               .filter(this::hasOwnAddress)
               .findFirst()
               .orElseThrow(
-                  () -> OperatorError.no("Another host has taken the place of " + own.name() + "."));
+                  () ->
+                      OperatorError.no("Another host has taken the place of " + own.name() + "."));
       if (admin.findProgress(learner).orElse(-1L) >= goal.orElse(Long.MAX_VALUE)) {
         return learner;
       }

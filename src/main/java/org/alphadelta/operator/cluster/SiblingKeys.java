@@ -17,8 +17,8 @@ import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.FileStatus;
 
 /**
- * Chooses the node keys of machines with built-in signers, so that any of them can create a lost one
- * again. Siblings and sentries then accept it without a restart. A thief gains nothing by that,
+ * Chooses the node keys of machines with built-in signers, so that any of them can create a lost
+ * one again. Siblings and sentries then accept it without a restart. A thief gains nothing by that,
  * because each such machine has the validator's key.
  *
  * <p>The signer keeps a copy of the first machine's node key, which every new signer inherits. The
@@ -35,6 +35,8 @@ record SiblingKeys(SignerHome signer, SecureRandom random) {
     KeyPair first = KeyFile.read(file, passphrase);
     return creator.siblings().contains(new MachineAddress(name, first.publicKey(), listen))
         ? first
-        : KeyPair.ofSeed(MacKey.derive(first, "adn node key").computeMac(List.of(Bytes.utf8(name + "@" + listen))));
+        : KeyPair.ofSeed(
+            MacKey.derive(first, "adn node key")
+                .computeMac(List.of(Bytes.utf8(name + "@" + listen))));
   }
 }

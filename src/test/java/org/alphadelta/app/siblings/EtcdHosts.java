@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.alphadelta.cli.Cli;
-import org.alphadelta.harness.Terminal;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Processes;
+import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdClient;
@@ -72,7 +72,9 @@ final class EtcdHosts implements AutoCloseable {
 
   /** Runs a command of {@code adn cluster} in the host's home. */
   Cli.Outcome run(String host, String command, Object... values) {
-    return cli.run(Terminal.words("cluster %s --home %s -o json", Terminal.words(command, values), home(host)).toArray());
+    return cli.run(
+        Terminal.words("cluster %s --home %s -o json", Terminal.words(command, values), home(host))
+            .toArray());
   }
 
   Cli.Outcome init(String host, String etcdOption) {
