@@ -48,7 +48,7 @@ public final class EtcdAdmin implements AutoCloseable {
     }
     throw new OperatorError(
         ExitCode.NOT_READY,
-        "etcd has no majority, or this host cannot reach it. See docs/runbooks/cluster.md#etcd-is-away.");
+        "etcd has no majority, was founded anew, or cannot be reached from this host. See docs/runbooks/cluster.md#trouble-with-etcd.");
   }
 
   /** Returns the voters that work, of which there is at least one. */
