@@ -227,7 +227,7 @@ class EtcdRunbookIT {
   }
 
   private void recover(String host) {
-    follow("etcd-has-gone-back-in-time", host, " --wait 1 --accept-double-signing --yes");
+    follow("etcd-has-gone-back-in-time", host, " --wait 1s --accept-double-signing --yes");
   }
 
   /** Types the commands of a section on one host. */
