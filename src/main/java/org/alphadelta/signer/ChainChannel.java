@@ -229,6 +229,11 @@ public final class ChainChannel implements SignerChannel {
     var unused = sendCommitteeExitProofIfDue();
   }
 
+  @Override
+  public long nowMillis() {
+    return clock.millis();
+  }
+
   CompletableFuture<Void> sendCommitteeExitProofIfDue() {
     List<CommitteeChange> all = departure.orElse(List.of());
     try {

@@ -278,6 +278,7 @@ public final class Engine {
           current.ifPresent(height -> onPeerConnected(height, in.peer()));
       case EngineInput.ForgetPeer in -> {
         nextHeight.forgetPeer(in.name());
+        signer.ifPresent(signing -> signing.onPeerDisconnected(in.name()));
         current.ifPresent(height -> height.forgetPeer(in.name()));
       }
       case EngineInput.AskSigner in -> {} // every input ends with that

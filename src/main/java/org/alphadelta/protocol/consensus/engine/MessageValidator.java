@@ -15,10 +15,12 @@ import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.alphadelta.protocol.consensus.message.ConsensusRejections;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SignedProposal;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteSignature;
+import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.round.DriverInput;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
 import org.alphadelta.protocol.consensus.signing.ChainSigning;
@@ -74,6 +76,9 @@ final class MessageValidator {
       onHeightQuery(height, peer, query.height(), next);
       return;
     }
+    if (config.hasSiblings() && peer.validator().filter(this::isOwnKey).isPresent()) {
+      OwnMessages.fromPeerMessage(in.message()).ifPresent(own -> followSibling(height, peer, own));
+    }
     if (in.message().height() != height.number) {
       return;
     }
@@ -93,6 +98,36 @@ final class MessageValidator {
       case ConsensusMessage.HeightQuery m -> {}
       case ConsensusMessage.HeightAnswer m -> onHeightAnswer(height, peer, m);
     }
+  }
+
+  /**
+   * Takes a sibling's message in place of the signer's answer (consensus rule 38). It counts even
+   * after its height is decided, because other validators need not wait for this one.
+   */
+  private void followSibling(HeightState height, PeerIdentity sibling, OwnMessage own) {
+    if (own.position().height() <= height.number
+        && height.driver.setup.self().equals(Optional.of(own.author()))
+        && signer.orElseThrow().isNews(own)
+        && !needsProofFromSigner(height, own)
+        && proofs.checkOwnMessage(height, own).isEmpty()) {
+      signer.orElseThrow().followSibling(sibling.name(), own);
+    }
+  }
+
+  /** Only the signer's state has the votes that began a later round, and the polka of a lock. */
+  private static boolean needsProofFromSigner(HeightState height, OwnMessage own) {
+    Position at = own.position();
+    if (at.height() < height.number || height.isClosed()) {
+      return false;
+    }
+    return at.round() > 0
+        || (own instanceof OwnMessage.OfVote(SignedVote signed)
+            && signed.vote().type() == VoteType.PRECOMMIT
+            && signed
+                .vote()
+                .value()
+                .filter(block -> !height.driver.knowsPolka(0, block))
+                .isPresent());
   }
 
   private void onVote(HeightState height, PeerIdentity peer, SignedVote signed)

@@ -68,6 +68,16 @@ final class OwnMessages {
         .toList();
   }
 
+  /** Returns the vote or proposal in a peer message, whoever has signed it. */
+  static Optional<OwnMessage> fromPeerMessage(ConsensusMessage message) {
+    if (message instanceof ConsensusMessage.ProposalMessage(SignedProposal signed, var body)) {
+      return Optional.of(new OwnMessage.OfProposal(signed.proposal(), signed.signature()));
+    }
+    return message instanceof ConsensusMessage.VoteMessage(SignedVote signed)
+        ? Optional.of(new OwnMessage.OfVote(signed))
+        : Optional.empty();
+  }
+
   /** Returns the peer message for a signed vote or proposal. */
   static ConsensusMessage toPeerMessage(HeightState height, OwnMessage own) {
     return switch (own) {

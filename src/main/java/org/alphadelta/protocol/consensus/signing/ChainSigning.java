@@ -1,8 +1,10 @@
 package org.alphadelta.protocol.consensus.signing;
 
+import com.google.common.collect.Comparators;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
@@ -23,7 +25,8 @@ import org.alphadelta.protocol.consensus.message.Vote;
 /**
  * The engine's side of the validator's signing state on one chain, which the signer owns (consensus
  * rule 31). It recalls that state, and then sends each request without waiting for the one before.
- * After any failure it recalls the state again, and repeats the requests above it.
+ * After any failure it recalls the state again, and repeats the requests above it. While a sibling
+ * goes first ({@link SiblingLead}), the requests wait, and its messages take the place of answers.
  *
  * <p>Calls may block on the disk, and must not be concurrent. After an exception, the engine stops.
  */
@@ -33,6 +36,11 @@ public final class ChainSigning {
 
   /** A request is given up when the node is more than this many rounds ahead of it. */
   private static final int MAX_ROUNDS_LATE = 8;
+
+  /** How long a machine with siblings keeps a request of an earlier height that it has not sent. */
+  private static final long MAX_MILLIS_LATE = 1_000;
+
+  private record Due(SignRequest request, long sinceMillis) {}
 
   /** {@code before} is the watermark just before the request, if that may end a gap. */
   private record Open(
@@ -51,8 +59,13 @@ public final class ChainSigning {
   private final VoteGaps gaps;
   private final boolean hasSiblings;
 
-  /** The requests of the current height, at most three per round. */
-  private final NavigableMap<Position, SignRequest> due = new TreeMap<>();
+  private final SiblingLead lead = new SiblingLead();
+
+  /** The requests of the current height, at most three per round, and any that are late. */
+  private final NavigableMap<Position, Due> due = new TreeMap<>();
+
+  /** The messages that {@link #pollReplies} has not returned yet. */
+  private final List<OwnMessage> messages = new ArrayList<>();
 
   private final Deque<Open> open = new ArrayDeque<>();
   private Optional<Recall> recall = Optional.empty();
@@ -133,14 +146,22 @@ public final class ChainSigning {
     storeStub(loadStub().toRemoteSignerStub());
     logged.forEach(this::reconcileSeenSignature);
     height = next;
-    due.clear();
+    if (hasSiblings) {
+      long nowMillis = channel.nowMillis();
+      lead.onHeightStarted(nowMillis);
+      // The others may finish heights while this machine waits for a sibling that has died.
+      due.headMap(lastSettled(), true).clear();
+      due.values().removeIf(late -> nowMillis - late.sinceMillis() > MAX_MILLIS_LATE);
+    } else {
+      due.clear();
+    }
     gaps.setQueuedHeight(0);
     mustRestore = true;
   }
 
   /** Asks for a signature at the current height, which {@link #pollReplies} may then bring. */
   public void sign(SignRequest request) {
-    due.putIfAbsent(request.position(), request);
+    due.putIfAbsent(request.position(), new Due(request, channel.nowMillis()));
     due.keySet().removeIf(old -> request.position().round() - old.round() > MAX_ROUNDS_LATE);
     gaps.setQueuedHeight(height);
   }
@@ -157,13 +178,38 @@ public final class ChainSigning {
    * Another node of this validator may have asked for the signature, so the signer must judge it.
    */
   public void reconcileSeenSignature(OwnMessage seen) {
-    if (known.map(record -> record.contradicts(seen)).orElse(true)
+    if (!lead.covers(seen)
+        && known.map(record -> record.contradicts(seen)).orElse(true)
         && unexplained
             .map(highest -> seen.position().compareTo(highest.position()) > 0)
             .orElse(true)) {
       gaps.recordPossibleVote(seen.position().height());
       unexplained = Optional.of(seen);
     }
+  }
+
+  /** Returns whether the validator may have signed this, and this machine has not learned of it. */
+  public boolean isNews(OwnMessage message) {
+    return message.position().compareTo(lead.heard()) > 0
+        && known
+            .filter(one -> one.checkSigning(message) instanceof SigningVerdict.Fresh)
+            .isPresent();
+  }
+
+  /**
+   * Lets a sibling go first, and takes its message as an answer.
+   *
+   * @param sibling the name of its connection
+   * @param message must be verified, and pass {@link #isNews}
+   */
+  public void followSibling(String sibling, OwnMessage message) {
+    lead.follow(sibling, message);
+    signed = true;
+    messages.add(message);
+  }
+
+  public void onPeerDisconnected(String peer) {
+    lead.onDisconnected(peer);
   }
 
   /** Durably ends all signing above a height, at which the validator has left the chain. */
@@ -181,7 +227,20 @@ public final class ChainSigning {
 
   /** Returns whether {@link #pollReplies} must be called again, even if nothing else happens. */
   public boolean needsPolling() {
-    return isRecallDue() || recall.isPresent() || !open.isEmpty();
+    return isRecallDue() || recall.isPresent() || !open.isEmpty() || awaitsSibling();
+  }
+
+  private boolean awaitsSibling() {
+    return lead.isFollowing() && !unsent().isEmpty();
+  }
+
+  /** Everything up to this position has been signed, by any machine, or requested. */
+  private Position lastSettled() {
+    return Comparators.max(asked, lead.heard());
+  }
+
+  private Collection<Due> unsent() {
+    return due.tailMap(lastSettled(), false).values();
   }
 
   private boolean isRecallDue() {
@@ -192,11 +251,13 @@ public final class ChainSigning {
    * Returns what the signer has sent since the last call. Its messages may be of earlier heights.
    */
   public Optional<HeightMemory> pollReplies() {
-    List<OwnMessage> messages = new ArrayList<>();
     try {
-      takeAnswers(messages);
+      takeAnswers();
+      if (hasSiblings) {
+        checkOnSibling(channel.nowMillis());
+      }
       sendDueRequests();
-      takeAnswers(messages); // a signer in this process has answered already
+      takeAnswers(); // a signer in this process has answered already
     } catch (SignerUnavailable | SignerRefused failure) {
       abandonOpenRequests();
     }
@@ -208,16 +269,29 @@ public final class ChainSigning {
     for (OwnMessage message : messages) {
       news = news.with(message);
     }
+    messages.clear();
     return Optional.of(news);
   }
 
-  private void takeAnswers(List<OwnMessage> messages) {
-    pollSignatures(messages);
+  /**
+   * Ends a wait that has lasted too long. The signer sees the sibling's last message before any
+   * request, so that it notices if it was rolled back, and so that this machine gets its lock.
+   */
+  private void checkOnSibling(long nowMillis) {
+    if (unsent().stream()
+        .anyMatch(one -> nowMillis - one.sinceMillis() >= SiblingLead.WAIT_MILLIS)) {
+      lead.takeLead();
+    }
+    lead.takeMessageToShow(nowMillis).ifPresent(this::reconcileSeenSignature);
+  }
+
+  private void takeAnswers() {
+    pollSignatures();
     pollSigningStateReply();
     known.ifPresent(record -> unexplained = unexplained.filter(record::contradicts));
   }
 
-  private void pollSignatures(List<OwnMessage> messages) {
+  private void pollSignatures() {
     while (!open.isEmpty()) {
       Optional<Signature> signature = open.getFirst().reply().poll();
       if (signature.isEmpty()) {
@@ -229,6 +303,7 @@ public final class ChainSigning {
           .before()
           .flatMap(SignerChannel.Reply::poll)
           .ifPresent(watermark -> gaps.onWatermarkJumped(watermark, message.position()));
+      goFirstUnlessHeard(message.position());
       known = known.map(record -> record.withSigned(message));
       signed = true;
       gaps.onSigned(message);
@@ -236,9 +311,18 @@ public final class ChainSigning {
     }
   }
 
+  /** This machine will be the first to send a message of the signer, so its siblings will wait. */
+  private void goFirstUnlessHeard(Position signedAt) {
+    Position seen = unexplained.map(OwnMessage::position).orElse(Position.NONE);
+    if (signedAt.compareTo(Comparators.max(lead.heard(), seen)) > 0) {
+      lead.takeLead();
+    }
+  }
+
   private void pollSigningStateReply() {
     Optional<SignRecord> state = recall.flatMap(sent -> sent.reply().poll());
     if (state.isPresent()) {
+      goFirstUnlessHeard(state.get().watermark());
       if (recall.orElseThrow().shown().equals(unexplained)) {
         unexplained = Optional.empty();
       }
@@ -261,10 +345,11 @@ public final class ChainSigning {
       recall = Optional.of(new Recall(unexplained, channel.requestSigningState(unexplained)));
       mustRecall = false;
     }
-    for (SignRequest wanted : due.tailMap(asked, false).values()) {
-      if (isRecallDue() || recall.isPresent() || open.size() == MAX_OPEN) {
+    for (Due next : unsent()) {
+      if (lead.isFollowing() || isRecallDue() || recall.isPresent() || open.size() == MAX_OPEN) {
         return;
       }
+      SignRequest wanted = next.request();
       if (wanted.position().height() <= recalled.finalHeight()
           || recalled.isProposalIgnoringLock(wanted.message())) {
         continue;

@@ -48,4 +48,7 @@ public interface SignerChannel {
    * Shows the signer, now or when it is back, the block with which the validator left the chain.
    */
   void reportChainLeft();
+
+  /** Reads the monotonic clock, by which a request's wait for a sibling is measured. */
+  long nowMillis();
 }

@@ -69,6 +69,7 @@ class RemoteSigningTest {
   private final List<SignRequest> asked = new ArrayList<>();
   private final List<OwnMessage> proofs = new ArrayList<>();
   private int recalls;
+  private long nowMillis = -1_000_000;
   private SignRecord state = stage.record();
   private Mood mood = Mood.PROMPT;
 
@@ -128,6 +129,11 @@ class RemoteSigningTest {
 
     @Override
     public void reportChainLeft() {}
+
+    @Override
+    public long nowMillis() {
+      return nowMillis;
+    }
   }
 
   private EngineStage startedWhile(Mood now) {
@@ -251,6 +257,167 @@ class RemoteSigningTest {
     assertThat(gaps.poll())
         .isEqualTo(voted < 8 ? Optional.of(new VoteGaps.Gap(6, 8, true)) : Optional.empty());
     assertThat(gaps.poll()).isEmpty();
+  }
+
+  /** Another machine gets a vote signed, and sends it to this one. */
+  private void siblingVotes(VoteType type, long height) {
+    SignedVote vote = stage.vote(type, height, 0, VALUE, 3);
+    state = state.withSigned(new OwnMessage.OfVote(vote));
+    stage.hears(3, new ConsensusMessage.VoteMessage(vote)).doesNotStop();
+  }
+
+  /** A sibling has prevoted first, and this machine's precommit is due. */
+  private void waitForSiblingsPrecommit() {
+    stage.withSiblings();
+    startedWhile(Mood.PROMPT);
+    answered();
+    recalls = 0;
+    siblingVotes(PREVOTE, 1);
+    stage.hearsProposal(0, BODY_A).hearsVotes(PREVOTE, 0, VALUE, 0, 1);
+  }
+
+  private List<Vote> answeredAfter(long millis) {
+    nowMillis += millis;
+    return answered();
+  }
+
+  @Test
+  void passesOnTheVotesOfASiblingThatGoesFirstAndLeavesTheSignerAlone() {
+    waitForSiblingsPrecommit();
+    assertThat(answeredAfter(50)).isEmpty();
+
+    siblingVotes(PRECOMMIT, 1);
+
+    assertThat(stage.votesSaid()).containsExactly(own(PRECOMMIT));
+    assertThat(stage.current().awaitsSigner()).isFalse();
+    assertThat(answeredAfter(1_000)).isEmpty();
+    assertThat(asked).isEmpty();
+    assertThat(recalls).isZero();
+  }
+
+  @Test
+  void asksForWhatStaysUnsignedAndThenGoesFirst() {
+    waitForSiblingsPrecommit();
+
+    assertThat(answeredAfter(100)).containsExactly(own(PRECOMMIT));
+
+    stage.start(2).hearsProposal(0, BODY_A);
+    assertThat(answered()).extracting(Vote::height).containsExactly(2L);
+  }
+
+  @Test
+  void goesFirstAtOnceWhenTheSiblingDisconnects() {
+    waitForSiblingsPrecommit();
+    stage.on(new EngineInput.ForgetPeer(stage.peer(0).name()));
+    assertThat(answered()).isEmpty();
+
+    stage.on(new EngineInput.ForgetPeer(stage.peer(3).name()));
+
+    assertThat(answered()).containsExactly(own(PRECOMMIT));
+  }
+
+  @Test
+  void missesNoHeightThatTheOthersFinishWhileItWaits() {
+    waitForSiblingsPrecommit();
+    for (long height = 2; height <= 4; height++) {
+      stage.hearsVotes(PRECOMMIT, 0, VALUE, 0, 1, 2).start(height).hearsProposal(0, BODY_A);
+      assertThat(answeredAfter(20)).isEmpty();
+    }
+
+    assertThat(answeredAfter(40)).extracting(Vote::height).containsExactly(1L, 2L, 3L, 4L);
+    assertThat(stage.current().voteGaps().orElseThrow().poll()).isEmpty();
+  }
+
+  @Test
+  void aSiblingsVoteCountsAfterItsHeightIsDecided() {
+    waitForSiblingsPrecommit();
+    stage.hearsVotes(PRECOMMIT, 0, VALUE, 0, 1, 2).start(2);
+
+    siblingVotes(PRECOMMIT, 1);
+
+    assertThat(stage.votesSaid()).containsExactly(own(PRECOMMIT));
+    answeredAfter(1_000);
+    assertThat(recalls).isZero();
+  }
+
+  @Test
+  void goesFirstIfItsOwnAnswerIsTheFirstAfterAll() {
+    stage.withSiblings();
+    startedWhile(Mood.PROMPT);
+    answered();
+    mood = Mood.SLOW;
+    stage.hearsProposal(0, BODY_A).hearsVotes(PREVOTE, 0, VALUE, 0, 1, 2, 3);
+    assertThat(answered()).contains(own(PRECOMMIT));
+
+    stage.start(2).hearsProposal(0, BODY_A);
+
+    assertThat(answered()).extracting(Vote::height).containsExactly(2L);
+  }
+
+  @Test
+  void recallsTheLockOfASiblingsPrecommitIfItLacksThePolka() {
+    waitForSiblingsPrecommit();
+    siblingVotes(PRECOMMIT, 1);
+    stage.start(2);
+    siblingVotes(PREVOTE, 2);
+    answered();
+    assertThat(recalls).isZero();
+
+    siblingVotes(PRECOMMIT, 2);
+
+    assertThat(recalls).isOne();
+  }
+
+  @Test
+  void keepsTheLockOfASiblingThatHasDied() {
+    waitForSiblingsPrecommit();
+    siblingVotes(PRECOMMIT, 1);
+
+    stage.hearsVotes(PREVOTE, 1, NIL, 0, 1).hearsProposal(1, BODY_B);
+
+    assertThat(answeredAfter(100)).contains(stage.vote(PREVOTE, 1, 1, NIL, 3).vote());
+  }
+
+  @Test
+  void showsARolledBackSignerTheSiblingsVoteBeforeItTakesOver() {
+    SignRecord snapshot = state;
+    waitForSiblingsPrecommit();
+    state = snapshot;
+
+    assertThat(answeredAfter(100)).isEmpty();
+    assertThat(proofs).contains(new OwnMessage.OfVote(stage.vote(PREVOTE, 1, 0, VALUE, 3)));
+    assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void showsItsSignerWithinSecondsThatASiblingSignsElsewhere() {
+    SignRecord snapshot = state;
+    waitForSiblingsPrecommit();
+    siblingVotes(PRECOMMIT, 1);
+    state = snapshot;
+
+    nowMillis += 5_000;
+    stage.start(2);
+
+    assertThat(proofs).contains(new OwnMessage.OfVote(stage.vote(PRECOMMIT, 1, 0, VALUE, 3)));
+  }
+
+  @Test
+  void waitsForNobodyWhoForgesOrOnlyForwardsItsVote() {
+    stage.withSiblings();
+    startedWhile(Mood.PROMPT);
+    answered();
+    SignedVote forged = new SignedVote(own(PREVOTE), stage.vote(PREVOTE, 1, 0, NIL, 3).signature());
+    stage.hears(3, new ConsensusMessage.VoteMessage(forged)).hearsProposal(0, BODY_A);
+    assertThat(answered()).containsExactly(own(PREVOTE));
+
+    SignedVote precommit = stage.vote(PRECOMMIT, 1, 0, NIL, 3);
+    state = state.withSigned(new OwnMessage.OfVote(precommit));
+    stage.hears(0, new ConsensusMessage.VoteMessage(precommit));
+    answered();
+    stage.start(2).hearsProposal(0, BODY_A);
+
+    assertThat(answered()).extracting(Vote::height).containsExactly(2L);
   }
 
   @Test

@@ -148,6 +148,11 @@ public final class StageSigner implements SignerChannel, SignState {
   public void reportChainLeft() {}
 
   @Override
+  public long nowMillis() {
+    return 0;
+  }
+
+  @Override
   public Optional<SignRecord> load() {
     return Optional.of(record().toRemoteSignerStub());
   }
