@@ -14,7 +14,7 @@ import org.alphadelta.core.log.CapturedOutput;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.config.BuildInfo;
-import org.alphadelta.node.p2p.Dial;
+import org.alphadelta.node.p2p.NameCache;
 import org.alphadelta.node.root.JournaledActors;
 import org.alphadelta.operator.access.ProcessText;
 import picocli.CommandLine;
@@ -30,10 +30,10 @@ public final class Main {
         args.length > 0 && args[0].equals("start") && !List.of(args).contains("--check");
     if (isNode) {
       CapturedOutput.captureJdkLogging();
-      Dial.disableNameCache();
+      NameCache.replaceJvmCache();
     } else if (args.length > 1 && args[0].equals("signer") && args[1].equals("serve")) {
       ProcessLog.install(LogCode.SIGNER_STOPPING);
-      Dial.disableNameCache();
+      NameCache.replaceJvmCache();
     }
     Shell shell = Shell.ofProcess();
 

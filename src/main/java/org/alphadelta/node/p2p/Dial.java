@@ -11,7 +11,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
-import java.security.Security;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,15 +40,6 @@ public final class Dial {
 
   private Dial(Selector selector) {
     this.selector = selector;
-  }
-
-  /**
-   * Turns off the JVM's caches of DNS answers (30 s) and of failed lookups (10 s), so that every
-   * dial sees the current addresses. It has an effect only before the process's first lookup.
-   */
-  public static void disableNameCache() {
-    Security.setProperty("networkaddress.cache.ttl", "0");
-    Security.setProperty("networkaddress.cache.negative.ttl", "0");
   }
 
   /**

@@ -171,6 +171,6 @@ class ProvidersTest {
   private static boolean usesSecurity(JavaAccess<?> access) {
     return access.getTargetOwner().isEquivalentTo(Security.class)
         && !(access.getName().equals("setProperty")
-            && access.getOrigin().getName().equals("disableNameCache"));
+            && access.getOrigin().getName().equals("replaceJvmCache"));
   }
 }

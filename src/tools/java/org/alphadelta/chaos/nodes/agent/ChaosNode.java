@@ -29,7 +29,7 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.NodeConfig;
-import org.alphadelta.node.p2p.Dial;
+import org.alphadelta.node.p2p.NameCache;
 import org.alphadelta.node.p2p.PeerInterceptor;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -62,7 +62,7 @@ public final class ChaosNode {
 
   public static void main(String[] arguments)
       throws IOException, ConfigException, KeyFileException {
-    Dial.disableNameCache();
+    NameCache.replaceJvmCache();
     AgentLink agent = new AgentLink(Path.of(System.getProperty(SOCKET, "")));
     List<Signal> briefing = agent.awaitSetupSignals();
     System.exit(new ChaosNode(agent, (Signal.Setup) briefing.getFirst()).run(briefing, arguments));
