@@ -90,7 +90,7 @@ record KeySource(
   private static KeySource listenForSigners(NodeConfig config, KeyPair nodeKey)
       throws IOException, KeyFileException {
     Settings settings = config.settings();
-    String host = settings.get(RemoteSignerKeys.HOST);
+    String host = BindHosts.forSigners(config);
     int port = settings.get(RemoteSignerKeys.PORT);
     PortCheck.requireBindable(
         RemoteSignerKeys.PORT, host, port, new StartupWait(LogCode.NODE_WAITING::log));

@@ -292,7 +292,7 @@ final class NodeProcess {
     if (config.p2p().port() != 0) {
       return config.p2p().port();
     }
-    chosenPort.bind(new InetSocketAddress(InetAddress.getByName(config.p2p().host()), 0));
+    chosenPort.bind(new InetSocketAddress(InetAddress.getByName(BindHosts.forPeers(config)), 0));
     return chosenPort.getLocalPort();
   }
 

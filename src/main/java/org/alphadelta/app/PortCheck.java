@@ -28,21 +28,23 @@ final class PortCheck {
    */
   static void requireFree(NodeConfig config, Consumer<String> say) {
     StartupWait wait = new StartupWait(say);
-    requireBindable(ConfigKeys.P2P_PORT, config.p2p().host(), config.p2p().port(), wait);
+    requireBindable(ConfigKeys.P2P_PORT, BindHosts.forPeers(config), config.p2p().port(), wait);
     requireBindable(ConfigKeys.REST_PORT, config.rest().host(), config.rest().port(), wait);
     requireBindable(
         ConfigKeys.ADMIN_PORT, LOOPBACK, config.settings().get(ConfigKeys.ADMIN_PORT), wait);
   }
 
   static void requireBindable(Setting<Integer> key, String host, int port, StartupWait wait) {
-    wait.awaitOrTimeOut(
-        () -> findBindFailure(host, ANY_PORT).isEmpty(),
-        host + " is not an address of this machine");
+    wait.awaitOrTimeOut(() -> isBindable(host), host + " is not an address of this machine");
     Optional<BindFailure> failure = findBindFailure(host, port);
     if (failure.isPresent()) {
       throw new OperatorError(
           failure.get().exitCode(), key.key() + ": " + failure.get().getMessage());
     }
+  }
+
+  static boolean isBindable(String host) {
+    return findBindFailure(host, ANY_PORT).isEmpty();
   }
 
   private static Optional<BindFailure> findBindFailure(String host, int port) {

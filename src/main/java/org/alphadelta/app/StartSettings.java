@@ -62,7 +62,7 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     return new PeerSettings(
         nodeKey,
         tls,
-        new ListenAddress(config.p2p().host(), port),
+        new ListenAddress(BindHosts.forPeers(config), port),
         config.p2p().advertisedAddress(port),
         named,
         new SentrySettings(
@@ -86,7 +86,11 @@ record StartSettings(CliContext context, NodeConfig config, KeyPair nodeKey) {
     int dialed = own.address().port();
     int bound = config.settings().get(ClusterKeys.PORT);
     MembershipSettings membership =
-        new MembershipSettings(own.address().host(), bound == 0 ? dialed : bound, dialed);
+        new MembershipSettings(
+            own.address().host(),
+            BindHosts.forSiblings(config),
+            bound == 0 ? dialed : bound,
+            dialed);
     Set<PublicKey> accepted =
         config.siblings().stream().map(MachineAddress::nodeKey).collect(Collectors.toSet());
     ActorSystemSetup setup =

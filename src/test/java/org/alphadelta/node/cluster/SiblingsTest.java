@@ -136,7 +136,8 @@ class SiblingsTest {
             directory -> {
               Membership real =
                   new Membership(
-                      new MembershipSettings(own.address().host(), own.address().port(), 0),
+                      new MembershipSettings(
+                          own.address().host(), own.address().host(), own.address().port(), 0),
                       setup,
                       directory);
               links.put(own.name(), real);
