@@ -2,10 +2,11 @@
 """Run one validator on three hosts in network namespaces, beside a second validator without which the chains stall too.
 
   faults      measure how much each fault adds to the longest wait for a block; needs an idle machine
+  speed       compare latency and etcd's load with the checkout in --baseline, in turn; needs an idle machine
   operations  rotate the key, replace a host, recover from a lost etcd, and upgrade to mainnet while hosts are lost
   soak        strike at random, and fail after a double signature, a payment made twice, or an etcd that grows
 
-The chains have the default timing, and payments run all the time. Each process has a namespace of its own, so that it can be cut
+The chains have the default timing, except for latencies, and payments run all the time. Each process has a namespace of its own, so that it can be cut
 off alone. Needs root, iproute2 and etcd. The exit code is 1 after a failure, and 3 if a wait is above its target.
 """
 
@@ -22,6 +23,7 @@ import random
 import secrets
 import shutil
 import signal
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -37,6 +39,8 @@ CLONE_NEWNET = 0x40000000
 EXIT_HANDED_OVER = 20
 PART_TARGET_SECONDS = 0.5
 HOST_TARGET_SECONDS = 3.0
+FIRST_BLOCKS = 35
+WARM_UP_SECONDS = 25
 # Machine N is mN, its member of etcd eN, and its remote signer sN. The other validator is v.
 ADDRESSES = {"v": "10.77.0.100", **{f"{kind}{n}": f"10.77.0.{10 * i + n}" for i, kind in enumerate("mes") for n in HOSTS}}
 
@@ -265,6 +269,14 @@ class Cluster:
             net.start(*names)
 
 
+def create_address(net: Network, name: str) -> str:
+    return net.adn("v", f"keys generate {name}.key --network devnet --passphrase-file v/keys/passphrase")["addresses"]["devnet"]
+
+
+def build_order(chain: str, payee: str) -> dict[str, Any]:
+    return {"chain": chain, "to": payee, "amount": 1, "idempotent": True, "nonce": secrets.token_hex(16)}
+
+
 class Traffic:
     """Pays on both chains, and notes when the other validator sees each block."""
 
@@ -275,15 +287,12 @@ class Traffic:
         self.arrivals: dict[str, list[tuple[float, int]]] = {chain: [] for chain in CHAINS}
         self.paid = dict.fromkeys(CHAINS, 0)
         self.is_over = threading.Event()
-        self.payee, self.other_payee = (self.create_address(name) for name in ["payee", "other-payee"])
+        self.payee, self.other_payee = (create_address(self.net, name) for name in ["payee", "other-payee"])
         # A remote signer would want each payment approved.
         tasks = [self.watch, self.pay_through_other, *([] if cluster.has_remote_signers else [self.pay_through_cluster])]
         self.threads = [threading.Thread(target=task, args=[chain], daemon=True) for task in tasks for chain in CHAINS]
         for thread in self.threads:
             thread.start()
-
-    def create_address(self, name: str) -> str:
-        return self.net.adn("v", f"keys generate {name}.key --network devnet --passphrase-file v/keys/passphrase")["addresses"]["devnet"]
 
     def watch(self, chain: str) -> None:
         connection = self.net.connect("v", 4180)
@@ -297,13 +306,10 @@ class Traffic:
             if height and height != (self.arrivals[chain] or [(0, 0)])[-1][1]:
                 self.arrivals[chain].append((time.time(), height))
 
-    def build_order(self, chain: str, payee: str) -> dict[str, Any]:
-        return {"chain": chain, "to": payee, "amount": 1, "idempotent": True, "nonce": secrets.token_hex(16)}
-
     def pay_through_cluster(self, chain: str) -> None:
         """Repeats each order at every machine until one says that a block holds it."""
         while not self.is_over.is_set():
-            order = self.build_order(chain, self.payee)
+            order = build_order(chain, self.payee)
             for machine in itertools.cycle(self.cluster.machines):
                 if self.net.order(machine, order) == "nonce-used":
                     break
@@ -312,7 +318,7 @@ class Traffic:
 
     def pay_through_other(self, chain: str) -> None:
         while not self.is_over.wait(0.5):
-            self.net.order("v", self.build_order(chain, self.other_payee))
+            self.net.order("v", build_order(chain, self.other_payee))
 
     def longest_wait(self, since: float) -> float:
         times = [[at for at, _ in self.arrivals[chain]] + [time.time()] for chain in CHAINS]
@@ -382,6 +388,84 @@ def measure_faults(cluster: Cluster, repeats: int) -> int:
         say(f"{what}, {kind}: {figures}. Target {target} s{'' if is_met else ': MISSED'}")
     traffic.finish_and_check()
     return code
+
+
+@contextlib.contextmanager
+def timing_transfers(net: Network) -> Iterator[Callable[[], float]]:
+    """Yields a function that orders a transfer at the other validator, and returns the milliseconds until its block is final there."""
+    payee = create_address(net, "payee")
+    admin = json.loads((net.folder / "v/run/admin.json").read_text())
+    headers = {"Authorization": "Bearer " + admin["token"], "Content-Type": "application/json"}
+    with contextlib.closing(net.connect("v", admin["port"])) as orders, contextlib.closing(net.connect("v", 4180)) as stream:
+        stream.request("GET", "/v1/events?topics=transaction")
+        events = stream.getresponse()
+
+        def time_transfer() -> float:
+            began = time.monotonic()
+            orders.request("POST", "/v1/admin/transfers", json.dumps(build_order("alpha", payee)), headers)
+            wanted = json.loads(orders.getresponse().read())["id"].encode()
+            assert any(wanted in line for line in events), "the event stream has ended"
+            return 1000 * (time.monotonic() - began)
+
+        yield time_transfer
+
+
+def repeat_for(seconds: float, step: Callable[[], float]) -> list[float]:
+    end, results = time.monotonic() + seconds, [step()]
+    while time.monotonic() < end:
+        results.append(step())
+    return results
+
+
+def measure_latencies(cluster: Cluster) -> dict[str, float]:
+    """One transfer is outstanding, and each gets a block at once."""
+    cluster.found_network("min-block-interval = 0ms")
+    cluster.form()
+    with timing_transfers(cluster.net) as transfer:
+        first = sum(transfer() for _ in range(FIRST_BLOCKS))
+        repeat_for(WARM_UP_SECONDS, transfer)
+        warm = statistics.median(repeat_for(6, transfer))
+        # Each machine is frozen in turn. So the one that goes first is among them, and is then among the two that are killed.
+        frozen, killed = [], []
+        for machine in cluster.machines:
+            with cluster.fault("frozen", [machine]):
+                frozen += repeat_for(0.5, transfer)
+            repeat_for(2, transfer)
+        for machine in cluster.machines[:-1]:
+            cluster.net.kill(machine)
+            killed += repeat_for(0.5, transfer)
+    return {
+        f"the first {FIRST_BLOCKS} blocks, ms": first,
+        "warm latency, ms": warm,
+        "a frozen machine adds, ms": max(frozen) - warm,
+        "a killed machine adds, ms": max(killed) - warm,
+    }
+
+
+def measure_log_entries(cluster: Cluster) -> dict[str, float]:
+    """Each stored signature raises etcd's revision by one. A request that loses a race still takes an entry of its log."""
+    cluster.found_network()
+    cluster.form()
+    await_blocks(cluster.net)
+    before = cluster.etcd_status(1)
+    time.sleep(24)
+    after = cluster.etcd_status(1)
+    signatures = after["header"]["revision"] - before["header"]["revision"]
+    return {"etcd's log entries for each signature": (after["raftIndex"] - before["raftIndex"]) / signatures}
+
+
+def compare_speed(folder: Path, baseline: Path, repeats: int) -> int:
+    """Each run has a new cluster. Both checkouts need a current AOT cache, which `adn bench train` writes."""
+    figures: dict[str, dict[Path, list[float]]] = {}
+    for measure, checkout in itertools.product([measure_log_entries, *repeats * [measure_latencies]], [baseline, ROOT]):
+        with Network(Path(tempfile.mkdtemp(dir=folder)), checkout) as net:
+            for name, value in measure(Cluster(net, False)).items():
+                say(f"{checkout}: {name}: {value:.2f}")
+                figures.setdefault(name, {}).setdefault(checkout, []).append(value)
+    for name, runs in figures.items():
+        old, new = statistics.median(runs[baseline]), statistics.median(runs[ROOT])
+        say(f"{name}: {old:.2f} before, and {new:.2f} now, a ratio of {new / old:.2f}")
+    return 0
 
 
 def await_blocks(net: Network, count: int = 3) -> None:
@@ -509,19 +593,24 @@ def soak(cluster: Cluster, minutes: float) -> int:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("job", choices=["faults", "operations", "soak"])
+    parser.add_argument("job", choices=["faults", "speed", "operations", "soak"])
     parser.add_argument("--remote", action="store_true", help="use three remote signers in place of built-in ones (not for operations)")
-    parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault")
+    parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault or latency")
+    parser.add_argument("--baseline", type=Path, help="for speed: a checkout of the release to compare with")
     parser.add_argument("--minutes", type=float, default=60, help="the length of a soak")
     parser.add_argument("--seed", type=int, help="chooses the faults of a soak (default: a new seed)")
     given = parser.parse_args()
     random.seed(given.seed)
     if given.remote and given.job == "operations":
         parser.error("operations uses built-in signers")
+    if given.job == "speed" and (given.remote or not given.baseline or given.baseline.resolve() == ROOT):
+        parser.error("speed uses built-in signers, and needs another checkout as --baseline")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     (ROOT / "target").mkdir(exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="cluster-", dir=ROOT / "target"))
     say(f"homes and logs are in {folder}")
+    if given.job == "speed":
+        return compare_speed(folder, given.baseline.resolve(), given.repeats)
     with Network(folder) as net:
         cluster = Cluster(net, given.remote)
         if given.job == "operations":
