@@ -1,7 +1,5 @@
 package org.alphadelta.signer.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,11 +8,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -30,25 +24,17 @@ import org.alphadelta.signer.etcd.Register.Unavailable;
  * Every failure is an {@link Unavailable} that names the member's address.
  */
 public final class EtcdClient implements AutoCloseable {
-  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(12);
-  private static final int MAX_ANSWER_BYTES = 32 << 20;
   private static final int MAX_TEXT_LENGTH = 300;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http;
+  private final EtcdConnections connections;
   private final Optional<Expiry> expiry;
 
   /** Sends nothing yet. Fails with exit code 2 if a file of the client is unusable. */
   public EtcdClient(EtcdAccess access) {
-    HttpClient.Builder builder =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .connectTimeout(CONNECT_TIMEOUT);
     Optional<PemTls> tls = access.loadTls();
-    tls.map(PemTls::context).ifPresent(builder::sslContext);
+    this.connections = new EtcdConnections(tls.map(PemTls::context));
     this.expiry = tls.map(loaded -> new Expiry("signer's certificate for etcd", loaded.expiry()));
-    this.http = builder.build();
   }
 
   /** Returns an empty request. */
@@ -62,12 +48,7 @@ public final class EtcdClient implements AutoCloseable {
 
   /** Posts a request to a path such as {@code /v3/kv/txn}, and returns the answer. */
   public JsonNode call(URI endpoint, String path, ObjectNode body, Duration timeout) {
-    String answer =
-        fetch(
-            endpoint,
-            HttpRequest.newBuilder(endpoint.resolve(path))
-                .timeout(timeout)
-                .POST(HttpRequest.BodyPublishers.ofString(body.toString())));
+    String answer = fetch(endpoint, "POST", path, body.toString(), timeout);
     try {
       return JSON.readTree(answer);
     } catch (IOException malformed) {
@@ -109,8 +90,7 @@ public final class EtcdClient implements AutoCloseable {
 
   /** Returns a member's gauges by name. One that it lacks is 0. */
   ToLongFunction<String> readGauges(URI endpoint, Duration timeout) {
-    String metrics =
-        fetch(endpoint, HttpRequest.newBuilder(endpoint.resolve("/metrics")).timeout(timeout));
+    String metrics = fetch(endpoint, "GET", "/metrics", "", timeout);
     return name ->
         metrics
             .lines()
@@ -121,22 +101,16 @@ public final class EtcdClient implements AutoCloseable {
             .longValue();
   }
 
-  private String fetch(URI endpoint, HttpRequest.Builder request) {
+  private String fetch(URI endpoint, String method, String path, String body, Duration timeout) {
     try {
-      HttpResponse<InputStream> response =
-          http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-      try (InputStream in = response.body()) {
-        String body = new String(in.readNBytes(MAX_ANSWER_BYTES), UTF_8);
-        if (response.statusCode() != 200) {
-          throw new IOException("status " + response.statusCode() + ", " + body.strip());
-        }
-        return body;
+      EtcdConnection.Response response =
+          connections.exchange(endpoint, method, path, body, timeout);
+      if (response.status() != 200) {
+        throw new IOException("status " + response.status() + ", " + response.body().strip());
       }
+      return response.body();
     } catch (IOException | RuntimeException failure) {
       throw describeFailure(endpoint, failure);
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
-      throw describeFailure(endpoint, stopping);
     }
   }
 
@@ -149,6 +123,6 @@ public final class EtcdClient implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
+    connections.close();
   }
 }
