@@ -2,7 +2,7 @@
 """Run one validator on three hosts in network namespaces, beside a second validator without which the chains stall too.
 
   faults      measure how much each fault adds to the longest wait for a block; needs an idle machine
-  speed       compare latency and etcd's load with the checkout in --baseline, in turn; needs an idle machine
+  speed       compare latency and etcd's load with the checkout in --baseline, in turn; needs an idle machine and python3-cryptography
   operations  rotate the key, replace a host, recover from a lost etcd, and upgrade to mainnet while hosts are lost
   soak        strike at random, and fail after a double signature, a payment made twice, or an etcd that grows
 
@@ -127,12 +127,12 @@ class Network:
         for name in names:
             self.on_hub("link", "set", "to-" + name, *(["master", "switch"] if is_plugged else ["nomaster"]))
 
-    def connect(self, name: str, port: int) -> http.client.HTTPConnection:
+    def connect(self, name: str, port: int, seconds: float = 5) -> http.client.HTTPConnection:
         """Connects to a port on a namespace's loopback. The calling thread stays in that namespace."""
         with open(f"/run/netns/{self.prefix}{name}") as namespace:
             if ctypes.CDLL(None).setns(namespace.fileno(), CLONE_NEWNET) != 0:
                 raise OSError("cannot enter the namespace of " + name)
-        return http.client.HTTPConnection("127.0.0.1", port, timeout=5)
+        return http.client.HTTPConnection("127.0.0.1", port, timeout=seconds)
 
     def get(self, name: str, path: str) -> Any:
         with contextlib.closing(self.connect(name, 4180)) as connection:
@@ -269,14 +269,6 @@ class Cluster:
             net.start(*names)
 
 
-def create_address(net: Network, name: str) -> str:
-    return net.adn("v", f"keys generate {name}.key --network devnet --passphrase-file v/keys/passphrase")["addresses"]["devnet"]
-
-
-def build_order(chain: str, payee: str) -> dict[str, Any]:
-    return {"chain": chain, "to": payee, "amount": 1, "idempotent": True, "nonce": secrets.token_hex(16)}
-
-
 class Traffic:
     """Pays on both chains, and notes when the other validator sees each block."""
 
@@ -287,12 +279,15 @@ class Traffic:
         self.arrivals: dict[str, list[tuple[float, int]]] = {chain: [] for chain in CHAINS}
         self.paid = dict.fromkeys(CHAINS, 0)
         self.is_over = threading.Event()
-        self.payee, self.other_payee = (create_address(self.net, name) for name in ["payee", "other-payee"])
+        self.payee, self.other_payee = (self.create_address(name) for name in ["payee", "other-payee"])
         # A remote signer would want each payment approved.
         tasks = [self.watch, self.pay_through_other, *([] if cluster.has_remote_signers else [self.pay_through_cluster])]
         self.threads = [threading.Thread(target=task, args=[chain], daemon=True) for task in tasks for chain in CHAINS]
         for thread in self.threads:
             thread.start()
+
+    def create_address(self, name: str) -> str:
+        return self.net.adn("v", f"keys generate {name}.key --network devnet --passphrase-file v/keys/passphrase")["addresses"]["devnet"]
 
     def watch(self, chain: str) -> None:
         connection = self.net.connect("v", 4180)
@@ -306,10 +301,13 @@ class Traffic:
             if height and height != (self.arrivals[chain] or [(0, 0)])[-1][1]:
                 self.arrivals[chain].append((time.time(), height))
 
+    def build_order(self, chain: str, payee: str) -> dict[str, Any]:
+        return {"chain": chain, "to": payee, "amount": 1, "idempotent": True, "nonce": secrets.token_hex(16)}
+
     def pay_through_cluster(self, chain: str) -> None:
         """Repeats each order at every machine until one says that a block holds it."""
         while not self.is_over.is_set():
-            order = build_order(chain, self.payee)
+            order = self.build_order(chain, self.payee)
             for machine in itertools.cycle(self.cluster.machines):
                 if self.net.order(machine, order) == "nonce-used":
                     break
@@ -318,7 +316,7 @@ class Traffic:
 
     def pay_through_other(self, chain: str) -> None:
         while not self.is_over.wait(0.5):
-            self.net.order("v", build_order(chain, self.other_payee))
+            self.net.order("v", self.build_order(chain, self.other_payee))
 
     def longest_wait(self, since: float) -> float:
         times = [[at for at, _ in self.arrivals[chain]] + [time.time()] for chain in CHAINS]
@@ -392,19 +390,22 @@ def measure_faults(cluster: Cluster, repeats: int) -> int:
 
 @contextlib.contextmanager
 def timing_transfers(net: Network) -> Iterator[Callable[[], float]]:
-    """Yields a function that orders a transfer at the other validator, and returns the milliseconds until its block is final there."""
-    payee = create_address(net, "payee")
-    admin = json.loads((net.folder / "v/run/admin.json").read_text())
-    headers = {"Authorization": "Bearer " + admin["token"], "Content-Type": "application/json"}
-    with contextlib.closing(net.connect("v", admin["port"])) as orders, contextlib.closing(net.connect("v", 4180)) as stream:
-        stream.request("GET", "/v1/events?topics=transaction")
-        events = stream.getresponse()
+    """Yields a function that posts a transfer to the other validator, and returns the milliseconds until it is final there."""
+    from power_cuts import ALPHA, DEVNET, PAYER, Ed25519PrivateKey, message  # only this job needs python3-cryptography
+
+    key = Ed25519PrivateKey.from_private_bytes(bytes.fromhex(PAYER["seed"]))
+    chain = message(DEVNET, 0, ALPHA, bytes.fromhex(json.loads((net.folder / "genesis/pins.json").read_text())["genesis"]["alpha"]))
+    transfer = message(bytes.fromhex(net.get("v", "/v1/node/status")["validator"]["key"]), 1, b"", b"", 0, 0, 10**6)
+    sequences = itertools.count()
+    with contextlib.closing(net.connect("v", 4180, 40)) as connection:
 
         def time_transfer() -> float:
+            transaction = message(chain, bytes.fromhex(PAYER["public_key"]), next(sequences), transfer)
+            signed = message(transaction, key.sign(message(b"adn/sign/transaction", chain, transaction)))
             began = time.monotonic()
-            orders.request("POST", "/v1/admin/transfers", json.dumps(build_order("alpha", payee)), headers)
-            wanted = json.loads(orders.getresponse().read())["id"].encode()
-            assert any(wanted in line for line in events), "the event stream has ended"
+            connection.request("POST", "/network/transaction/broadcast", signed, {"Content-Type": "application/octet-stream", "Prefer": "wait=30"})
+            answer = json.loads(connection.getresponse().read())
+            assert "height" in answer, f"a transfer is not final: {answer}"
             return 1000 * (time.monotonic() - began)
 
         yield time_transfer
@@ -419,7 +420,9 @@ def repeat_for(seconds: float, step: Callable[[], float]) -> list[float]:
 
 def measure_latencies(cluster: Cluster) -> dict[str, float]:
     """One transfer is outstanding, and each gets a block at once."""
-    cluster.found_network("min-block-interval = 0ms")
+    from power_cuts import PAYER
+
+    cluster.found_network("min-block-interval = 0ms", f"credits.{PAYER['addresses']['devnet']} = 1000000000")
     cluster.form()
     with timing_transfers(cluster.net) as transfer:
         first = sum(transfer() for _ in range(FIRST_BLOCKS))
