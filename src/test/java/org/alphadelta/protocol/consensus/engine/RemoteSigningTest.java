@@ -355,6 +355,18 @@ class RemoteSigningTest {
   }
 
   @Test
+  void goesFirstIfARecallBringsAVoteBeforeItsSiblingDoes() {
+    waitForSiblingsPrecommit();
+    state = state.withSigned(new OwnMessage.OfVote(stage.vote(PRECOMMIT, 1, 0, VALUE, 3)));
+    stage.elapses(TimeoutKind.REPAIR, 0);
+    answered();
+
+    stage.start(2).hearsProposal(0, BODY_A);
+
+    assertThat(answered()).extracting(Vote::height).containsExactly(2L);
+  }
+
+  @Test
   void recallsTheLockOfASiblingsPrecommitIfItLacksThePolka() {
     waitForSiblingsPrecommit();
     siblingVotes(PRECOMMIT, 1);
