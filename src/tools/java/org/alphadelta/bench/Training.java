@@ -24,7 +24,14 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
+import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.OtherBuilds;
+import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.node.config.RemoteSignerKeys;
+import org.alphadelta.signer.etcd.EtcdAccess;
+import org.alphadelta.signer.store.SignerHome;
+import org.alphadelta.signer.store.StateSharing;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.harness.SystemCommand;
 
 /**
@@ -145,8 +152,10 @@ final class Training {
     NetworkId kind =
         OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
     List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
-    try (LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
+    try (TrainingEtcd etcd = new TrainingEtcd();
+ LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
       LiveMember recorder = network.members().getFirst();
+      moveSigningState(recorder, kind, new EtcdAccess(folder, List.of(etcd.endpoint())));
       network.start(recorder, Main.class, concat(RECORDING, recording));
       network.members().stream().skip(1).forEach(network::start);
       LoadedNetwork.awaitBlocks(network, network.members(), START_TIMEOUT);
@@ -160,6 +169,21 @@ final class Training {
         loaded.exercise(load, SECONDS_PER_LOAD);
       }
     }
+  }
+
+  /**
+   * Makes the recorder sign like a machine of a cluster, which runs nearly all the code of a lone
+   * validator too. It gets no siblings, because every node would then load Akka Cluster at its start.
+   */
+  private static void moveSigningState(LiveMember recorder, NetworkId kind, EtcdAccess etcd)
+      throws IOException {
+    HomeLayout home = new HomeLayout(recorder.home());
+    new SignerSetup(home.builtInSigner(), OperatorCommands::json)
+        .run("init", "--network", kind.label(), "--from", home.root().toString(), "--yes");
+    Files.writeString(etcd.folder().resolve(EtcdAccess.ENDPOINTS), etcd.endpoints().getFirst() + "\n");
+    new StateSharing(SignerHome.of(home.builtInSigner())).moveToEtcd(etcd, recorder.name());
+    Files.writeString(
+        home.config(), RemoteSignerKeys.BUILT_IN.key() + " = true\n", StandardOpenOption.APPEND);
   }
 
   /** Runs {@code adn version} with a node's options and class path, and with these options. */
