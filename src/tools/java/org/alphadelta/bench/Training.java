@@ -27,12 +27,12 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.OtherBuilds;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.SystemCommand;
 import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.harness.SystemCommand;
 
 /**
  * Trains the JVM's ahead-of-time (AOT) cache for a node. The cache holds loaded and linked classes
@@ -153,7 +153,7 @@ final class Training {
         OtherBuilds.isNeededFor(NetworkId.DEVNET) ? NetworkId.MAINNET : NetworkId.DEVNET;
     List<String> timing = LiveNetwork.withoutPause(LoadedNetwork.BLOCK_INTERVAL_MILLIS);
     try (TrainingEtcd etcd = new TrainingEtcd();
- LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
+        LiveNetwork network = LiveNetwork.found(folder, kind, VALIDATORS, accounts, timing)) {
       LiveMember recorder = network.members().getFirst();
       moveSigningState(recorder, kind, new EtcdAccess(folder, List.of(etcd.endpoint())));
       network.start(recorder, Main.class, concat(RECORDING, recording));
@@ -173,14 +173,16 @@ final class Training {
 
   /**
    * Makes the recorder sign like a machine of a cluster, which runs nearly all the code of a lone
-   * validator too. It gets no siblings, because every node would then load Akka Cluster at its start.
+   * validator too. It gets no siblings, because every node would then load Akka Cluster at its
+   * start.
    */
   private static void moveSigningState(LiveMember recorder, NetworkId kind, EtcdAccess etcd)
       throws IOException {
     HomeLayout home = new HomeLayout(recorder.home());
     new SignerSetup(home.builtInSigner(), OperatorCommands::json)
         .run("init", "--network", kind.label(), "--from", home.root().toString(), "--yes");
-    Files.writeString(etcd.folder().resolve(EtcdAccess.ENDPOINTS), etcd.endpoints().getFirst() + "\n");
+    Files.writeString(
+        etcd.folder().resolve(EtcdAccess.ENDPOINTS), etcd.endpoints().getFirst() + "\n");
     new StateSharing(SignerHome.of(home.builtInSigner())).moveToEtcd(etcd, recorder.name());
     Files.writeString(
         home.config(), RemoteSignerKeys.BUILT_IN.key() + " = true\n", StandardOpenOption.APPEND);

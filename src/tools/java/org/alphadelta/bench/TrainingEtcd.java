@@ -81,7 +81,11 @@ final class TrainingEtcd implements AutoCloseable {
     member.putArray("clientURLs").add(endpoint().toString());
     boolean holds = true;
     for (JsonNode comparison : request.path("compare")) {
-      holds &= comparison.path("value").asText().equals(values.getOrDefault(readKey(comparison, "key"), ""));
+      holds &=
+          comparison
+              .path("value")
+              .asText()
+              .equals(values.getOrDefault(readKey(comparison, "key"), ""));
     }
     ArrayNode responses = answer.put("succeeded", holds).putArray("responses");
     for (JsonNode operation : request.path(holds ? "success" : "failure")) {
@@ -100,7 +104,8 @@ final class TrainingEtcd implements AutoCloseable {
     ArrayNode found = response.putObject("response_range").putArray("kvs");
     values
         .subMap(readKey(range, "key"), readKey(range, "range_end"))
-        .forEach((key, value) -> found.addObject().put("key", key.getBytes(UTF_8)).put("value", value));
+        .forEach(
+            (key, value) -> found.addObject().put("key", key.getBytes(UTF_8)).put("value", value));
   }
 
   private static String readKey(JsonNode parent, String field) throws IOException {
