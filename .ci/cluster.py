@@ -2,10 +2,11 @@
 """Run one validator on three hosts in network namespaces, beside a second validator without which the chains stall too.
 
   faults      measure how much each fault adds to the longest wait for a block; needs an idle machine
+  speed       compare latency and etcd's load with the checkout in --baseline, in turn; needs an idle machine and python3-cryptography
   operations  rotate the key, replace a host, recover from a lost etcd, and upgrade to mainnet while hosts are lost
   soak        strike at random, and fail after a double signature, a payment made twice, or an etcd that grows
 
-The chains have the default timing, and payments run all the time. Each process has a namespace of its own, so that it can be cut
+The chains have the default timing, except for latencies, and payments run all the time. Each process has a namespace of its own, so that it can be cut
 off alone. Needs root, iproute2 and etcd. The exit code is 1 after a failure, and 3 if a wait is above its target.
 """
 
@@ -22,6 +23,7 @@ import random
 import secrets
 import shutil
 import signal
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -37,6 +39,8 @@ CLONE_NEWNET = 0x40000000
 EXIT_HANDED_OVER = 20
 PART_TARGET_SECONDS = 0.5
 HOST_TARGET_SECONDS = 3.0
+FIRST_BLOCKS = 35
+WARM_UP_SECONDS = 25
 # Machine N is mN, its member of etcd eN, and its remote signer sN. The other validator is v.
 ADDRESSES = {"v": "10.77.0.100", **{f"{kind}{n}": f"10.77.0.{10 * i + n}" for i, kind in enumerate("mes") for n in HOSTS}}
 
@@ -123,12 +127,12 @@ class Network:
         for name in names:
             self.on_hub("link", "set", "to-" + name, *(["master", "switch"] if is_plugged else ["nomaster"]))
 
-    def connect(self, name: str, port: int) -> http.client.HTTPConnection:
+    def connect(self, name: str, port: int, seconds: float = 5) -> http.client.HTTPConnection:
         """Connects to a port on a namespace's loopback. The calling thread stays in that namespace."""
         with open(f"/run/netns/{self.prefix}{name}") as namespace:
             if ctypes.CDLL(None).setns(namespace.fileno(), CLONE_NEWNET) != 0:
                 raise OSError("cannot enter the namespace of " + name)
-        return http.client.HTTPConnection("127.0.0.1", port, timeout=5)
+        return http.client.HTTPConnection("127.0.0.1", port, timeout=seconds)
 
     def get(self, name: str, path: str) -> Any:
         with contextlib.closing(self.connect(name, 4180)) as connection:
@@ -384,6 +388,89 @@ def measure_faults(cluster: Cluster, repeats: int) -> int:
     return code
 
 
+@contextlib.contextmanager
+def timing_transfers(net: Network) -> Iterator[Callable[[], float]]:
+    """Yields a function that posts a transfer to the other validator, and returns the milliseconds until it is final there."""
+    from power_cuts import ALPHA, DEVNET, PAYER, Ed25519PrivateKey, message  # only this job needs python3-cryptography
+
+    key = Ed25519PrivateKey.from_private_bytes(bytes.fromhex(PAYER["seed"]))
+    chain = message(DEVNET, 0, ALPHA, bytes.fromhex(json.loads((net.folder / "genesis/pins.json").read_text())["genesis"]["alpha"]))
+    transfer = message(bytes.fromhex(net.get("v", "/v1/node/status")["validator"]["key"]), 1, b"", b"", 0, 0, 10**6)
+    sequences = itertools.count()
+    with contextlib.closing(net.connect("v", 4180, 40)) as connection:
+
+        def time_transfer() -> float:
+            transaction = message(chain, bytes.fromhex(PAYER["public_key"]), next(sequences), transfer)
+            signed = message(transaction, key.sign(message(b"adn/sign/transaction", chain, transaction)))
+            began = time.monotonic()
+            connection.request("POST", "/network/transaction/broadcast", signed, {"Content-Type": "application/octet-stream", "Prefer": "wait=30"})
+            answer = json.loads(connection.getresponse().read())
+            assert "height" in answer, f"a transfer is not final: {answer}"
+            return 1000 * (time.monotonic() - began)
+
+        yield time_transfer
+
+
+def repeat_for(seconds: float, step: Callable[[], float]) -> list[float]:
+    end, results = time.monotonic() + seconds, [step()]
+    while time.monotonic() < end:
+        results.append(step())
+    return results
+
+
+def measure_latencies(cluster: Cluster) -> dict[str, float]:
+    """One transfer is outstanding, and each gets a block at once."""
+    from power_cuts import PAYER
+
+    cluster.found_network("min-block-interval = 0ms", f"credits.{PAYER['addresses']['devnet']} = 1000000000")
+    cluster.form()
+    with timing_transfers(cluster.net) as transfer:
+        first = sum(transfer() for _ in range(FIRST_BLOCKS))
+        repeat_for(WARM_UP_SECONDS, transfer)
+        warm = statistics.median(repeat_for(6, transfer))
+        # Each machine is frozen in turn. So the one that goes first is among them, and is then among the two that are killed.
+        frozen, killed = [], []
+        for machine in cluster.machines:
+            with cluster.fault("frozen", [machine]):
+                frozen += repeat_for(0.5, transfer)
+            repeat_for(2, transfer)
+        for machine in cluster.machines[:-1]:
+            cluster.net.kill(machine)
+            killed += repeat_for(0.5, transfer)
+    return {
+        f"the first {FIRST_BLOCKS} blocks, ms": first,
+        "warm latency, ms": warm,
+        "a frozen machine adds, ms": max(frozen) - warm,
+        "a killed machine adds, ms": max(killed) - warm,
+    }
+
+
+def measure_log_entries(cluster: Cluster) -> dict[str, float]:
+    """Each stored signature raises etcd's revision by one. A request that loses a race still takes an entry of its log."""
+    cluster.found_network()
+    cluster.form()
+    await_blocks(cluster.net)
+    before = cluster.etcd_status(1)
+    time.sleep(24)
+    after = cluster.etcd_status(1)
+    signatures = after["header"]["revision"] - before["header"]["revision"]
+    return {"etcd's log entries for each signature": (after["raftIndex"] - before["raftIndex"]) / signatures}
+
+
+def compare_speed(folder: Path, baseline: Path, repeats: int) -> int:
+    """Each run has a new cluster. Both checkouts need a current AOT cache, which `adn bench train` writes."""
+    figures: dict[str, dict[Path, list[float]]] = {}
+    for measure, checkout in itertools.product([measure_log_entries, *repeats * [measure_latencies]], [baseline, ROOT]):
+        with Network(Path(tempfile.mkdtemp(dir=folder)), checkout) as net:
+            for name, value in measure(Cluster(net, False)).items():
+                say(f"{checkout}: {name}: {value:.2f}")
+                figures.setdefault(name, {}).setdefault(checkout, []).append(value)
+    for name, runs in figures.items():
+        old, new = statistics.median(runs[baseline]), statistics.median(runs[ROOT])
+        say(f"{name}: {old:.2f} before, and {new:.2f} now, a ratio of {new / old:.2f}")
+    return 0
+
+
 def await_blocks(net: Network, count: int = 3) -> None:
     def heights() -> list[int]:
         return [int((net.get("v", f"/network/{chain}/height/latest") or {}).get("height", 0)) for chain in CHAINS]
@@ -509,19 +596,24 @@ def soak(cluster: Cluster, minutes: float) -> int:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("job", choices=["faults", "operations", "soak"])
+    parser.add_argument("job", choices=["faults", "speed", "operations", "soak"])
     parser.add_argument("--remote", action="store_true", help="use three remote signers in place of built-in ones (not for operations)")
-    parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault")
+    parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault or latency")
+    parser.add_argument("--baseline", type=Path, help="for speed: a checkout of the release to compare with")
     parser.add_argument("--minutes", type=float, default=60, help="the length of a soak")
     parser.add_argument("--seed", type=int, help="chooses the faults of a soak (default: a new seed)")
     given = parser.parse_args()
     random.seed(given.seed)
     if given.remote and given.job == "operations":
         parser.error("operations uses built-in signers")
+    if given.job == "speed" and (given.remote or not given.baseline or given.baseline.resolve() == ROOT):
+        parser.error("speed uses built-in signers, and needs another checkout as --baseline")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     (ROOT / "target").mkdir(exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="cluster-", dir=ROOT / "target"))
     say(f"homes and logs are in {folder}")
+    if given.job == "speed":
+        return compare_speed(folder, given.baseline.resolve(), given.repeats)
     with Network(folder) as net:
         cluster = Cluster(net, given.remote)
         if given.job == "operations":
