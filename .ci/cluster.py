@@ -4,14 +4,16 @@
   faults      measure how much each fault adds to the longest wait for a block; needs an idle machine
   operations  rotate the key, replace a host, recover from a lost etcd, and upgrade to mainnet while hosts are lost
   soak        strike at random, and fail after a double signature, a payment made twice, or an etcd that grows
+  update      form the cluster with release 0.5.0 from --baseline, and update it host by host while hosts are lost
 
 The chains have the default timing, and payments run all the time. Each process has a namespace of its own, so that it can be cut
-off alone. Needs root, iproute2 and etcd. The exit code is 1 after a failure, and 3 if a wait is above its target.
+off alone. Needs root, iproute2, strace and etcd. The exit code is 1 after a failure, and 3 if a wait is above its target.
 """
 
 from __future__ import annotations
 
 import argparse
+import base64
 import contextlib
 import ctypes
 import http.client
@@ -37,6 +39,8 @@ CLONE_NEWNET = 0x40000000
 EXIT_HANDED_OVER = 20
 PART_TARGET_SECONDS = 0.5
 HOST_TARGET_SECONDS = 3.0
+RECOVERY_SECONDS = 15
+SYNC_DELAYS = {"slow disk": "600ms", "hung disk": "3600s"}
 # Machine N is mN, its member of etcd eN, and its remote signer sN. The other validator is v.
 ADDRESSES = {"v": "10.77.0.100", **{f"{kind}{n}": f"10.77.0.{10 * i + n}" for i, kind in enumerate("mes") for n in HOSTS}}
 
@@ -122,6 +126,13 @@ class Network:
         """Packets of an unplugged process vanish, and neither side gets an error."""
         for name in names:
             self.on_hub("link", "set", "to-" + name, *(["master", "switch"] if is_plugged else ["nomaster"]))
+
+    def delay_syncs(self, name: str, by: str) -> None:
+        """Lasts until the process 'disk of NAME' is killed."""
+        pid = self.processes[name].pid
+        options = ["-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:delay_enter=" + by]
+        self.processes["disk of " + name] = subprocess.Popen(["strace", "-fqq", "-o", os.devnull, *options, "-p", str(pid)])
+        wait_until("tracer of " + name, lambda: "TracerPid:\t0\n" not in Path(f"/proc/{pid}/status").read_text(), 30)
 
     def connect(self, name: str, port: int) -> http.client.HTTPConnection:
         """Connects to a port on a namespace's loopback. The calling thread stays in that namespace."""
@@ -252,6 +263,9 @@ class Cluster:
             net.send(signal.SIGSTOP, *names)
         elif kind == "cut off":
             net.plug(False, *names)
+        elif kind in SYNC_DELAYS:
+            for name in names:
+                net.delay_syncs(name, SYNC_DELAYS[kind])
         else:
             net.kill(*names, how=signal.SIGTERM if kind == "stopped" else signal.SIGKILL)
         yield
@@ -259,6 +273,8 @@ class Cluster:
             net.send(signal.SIGCONT, *names)
         elif kind == "cut off":
             net.plug(True, *names)
+        elif kind in SYNC_DELAYS:
+            net.kill(*("disk of " + name for name in names))
         else:
             for name in names if kind == "wiped" else []:
                 self.wipe(name)
@@ -491,7 +507,9 @@ def soak(cluster: Cluster, minutes: float) -> int:
                 free -= set(names)
                 if not names:
                     continue
-                kind = random.choice(["killed", "frozen", "frozen", "cut off", "cut off", *(["wiped"] if all(one[0] != "e" for one in names) else [])])
+                members = [one for one in names if one[0] == "e"]
+                kind = random.choice(["killed", "frozen", "frozen", "cut off", "cut off", *(SYNC_DELAYS if members else ["wiped"])])
+                names = members if kind in SYNC_DELAYS else names
                 time.sleep(random.uniform(0, 2))
                 struck.enter_context(cluster.fault(kind, names))
                 say(f"{kind}: {' '.join(names)}")
@@ -507,22 +525,88 @@ def soak(cluster: Cluster, minutes: float) -> int:
     return 0
 
 
+def read_state(cluster: Cluster) -> dict[str, bytes]:
+    """Returns the values of the signing state, by the end of their names."""
+    pairs = json.loads(cluster.etcdctl(1, "get", "--prefix", "adn/", "-w", "json"))["kvs"]
+    values = {base64.b64decode(one["key"]).decode(): base64.b64decode(one.get("value", "")) for one in pairs}
+    return {name.partition("/state/")[2]: value for name, value in values.items() if "/state/" in name}
+
+
+def update_hosts(cluster: Cluster) -> int:
+    """The other validator stays at 0.5.0. A value of the new form has parts, such as validator/0."""
+    net = cluster.net
+    traffic = Traffic(cluster, 0.1)
+    await_blocks(net)
+    since = time.time()
+    etcd_id = str(cluster.etcd_status(1)["header"]["cluster_id"]).encode()
+    # Each release has to sign without the other, and the first updated machine meets a slow leader.
+    faults: dict[int, list[tuple[str, Callable[[], list[str]]]]] = {
+        1: [("killed", lambda: cluster.host(1)), ("slow disk", lambda: [f"e{cluster.leader()}"])],
+        2: [("cut off", lambda: cluster.host(3)), ("frozen", lambda: ["m1", "m2"])],
+    }
+    for n in HOSTS:
+        assert all("/" not in name for name in read_state(cluster) if not name.startswith("roster")), "values have changed their form too early"
+        with cluster.fault("stopped", cluster.host(n)):
+            shutil.copytree(net.folder / f"m{n}", net.folder / f"m{n}-before")
+            net.commands[f"m{n}"][0] = str(ROOT / "adn")
+        cluster.await_whole()
+        wait_until("record of etcd", lambda: etcd_id in read_state(cluster).get("roster/0", b""), 60)
+        say(f"host {n} is updated, and etcd is on record")
+        for kind, choose in faults.get(n, []):
+            names = choose()
+            with cluster.fault(kind, names):
+                await_blocks(net)
+            cluster.await_whole()
+            say(f"{kind}: {' '.join(names)}. The longest wait so far is {traffic.longest_wait(since):.1f} s")
+    wait_until("new form of the values", lambda: "validator/0" in read_state(cluster), 60)
+    await_blocks(net)
+    longest = traffic.longest_wait(since)
+    assert longest <= RECOVERY_SECONDS, f"a block took {longest:.1f} s"
+    traffic.finish_and_check()
+    say(f"the values have changed their form, and the longest wait for a block was {longest:.1f} s")
+    require_old_release_silent(cluster)
+    return 0
+
+
+def require_old_release_silent(cluster: Cluster) -> None:
+    """A copy of m3 from before its update returns with 0.5.0, as the validator's only machine."""
+    net = cluster.net
+    updated, net.commands["m3"] = net.commands["m3"], [str(net.checkout / "adn"), "start", "--home", "m3-before"]
+    net.kill(*cluster.machines, how=signal.SIGTERM)
+    state = read_state(cluster)
+    net.start("m3")
+    wait_until("refusal by 0.5.0", lambda: "etcd-forged" in json.dumps(net.get("m3", "/v1/node/conditions")), 120)
+    heights = [net.get("v", f"/network/{chain}/height/latest") for chain in CHAINS]
+    time.sleep(8)
+    assert heights == [net.get("v", f"/network/{chain}/height/latest") for chain in CHAINS], "0.5.0 has signed"
+    assert state == read_state(cluster), "0.5.0 has changed the signing state"
+    net.kill("m3")
+    net.commands["m3"] = updated
+    net.start(*cluster.machines)
+    await_blocks(net)
+    require_no_evidence(cluster)
+    say("0.5.0 signs nothing any more, and the updated machines go on")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("job", choices=["faults", "operations", "soak"])
+    parser.add_argument("job", choices=["faults", "operations", "soak", "update"])
     parser.add_argument("--remote", action="store_true", help="use three remote signers in place of built-in ones (not for operations)")
     parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault")
+    parser.add_argument("--baseline", type=Path, help="for speed and update: a checkout of the earlier release")
     parser.add_argument("--minutes", type=float, default=60, help="the length of a soak")
     parser.add_argument("--seed", type=int, help="chooses the faults of a soak (default: a new seed)")
     given = parser.parse_args()
     random.seed(given.seed)
     if given.remote and given.job == "operations":
         parser.error("operations uses built-in signers")
+    if given.job == "update" and (given.remote or not given.baseline):
+        parser.error("update uses built-in signers, and needs --baseline")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
     (ROOT / "target").mkdir(exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="cluster-", dir=ROOT / "target"))
     say(f"homes and logs are in {folder}")
-    with Network(folder) as net:
+    with Network(folder, given.baseline.resolve() if given.job == "update" else ROOT) as net:
         cluster = Cluster(net, given.remote)
         if given.job == "operations":
             cluster.found_network("voting-period = 20blocks", "notice = 5blocks", "freeze = 3blocks", "delta-min-alpha-blocks = 2blocks")
@@ -532,6 +616,8 @@ def main() -> int:
         say("the cluster is whole")
         if given.job == "operations":
             return run_operations(cluster)
+        if given.job == "update":
+            return update_hosts(cluster)
         return measure_faults(cluster, given.repeats) if given.job == "faults" else soak(cluster, given.minutes)
 
 
