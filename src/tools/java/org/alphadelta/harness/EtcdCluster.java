@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
@@ -52,12 +53,13 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
   }
 
   public static boolean isInstalled() {
-    return Stream.of("etcd", "etcdctl")
-        .allMatch(
-            program ->
-                Splitter.on(':')
-                    .splitToStream(Strings.nullToEmpty(System.getenv("PATH")))
-                    .anyMatch(one -> Files.isExecutable(Path.of(one, program))));
+    return Stream.of("etcd", "etcdctl").allMatch(EtcdCluster::isOnPath);
+  }
+
+  public static boolean isOnPath(String program) {
+    return Splitter.on(':')
+        .splitToStream(Strings.nullToEmpty(System.getenv("PATH")))
+        .anyMatch(one -> Files.isExecutable(Path.of(one, program)));
   }
 
   /**
@@ -135,7 +137,29 @@ public final class EtcdCluster implements Etcd, AutoCloseable {
     processes
         .pid(name)
         .ifPresent(pid -> terminal.logWithoutRunning("kill -9 " + pid + "   # " + name));
+    delaySyncs(member, Duration.ZERO);
     processes.kill(name);
+  }
+
+  @Override
+  public void delaySyncs(int member, Duration by) {
+    String name = names.get(member);
+    processes.kill(name + "-disk");
+    if (!by.isZero()) {
+      pid(member)
+          .ifPresent(pid -> SyncDelay.start(processes, name + "-disk", pid, by, logs.apply(name)));
+    }
+  }
+
+  public Optional<Long> pid(int member) {
+    return processes.pid(names.get(member));
+  }
+
+  /** Returns the member that leads, if it answers. */
+  public Optional<Integer> findLeader() {
+    try (Register etcd = EtcdRegister.connect(EtcdAccess.read(folder))) {
+      return etcd.inspect(Register.Admission.ANY).leader().map(names::indexOf);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.alphadelta.harness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
-import org.alphadelta.protocol.wire.Admission;
 import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
@@ -26,7 +26,7 @@ import org.alphadelta.signer.etcd.Register;
 /**
  * An etcd for the simulator, as its clients see it. A call takes effect at one instant, if a
  * majority of the members is up and has a leader. Faults can delay a call, or lose it or its
- * answer.
+ * answer. A member whose disk is slow delays the calls only if it leads or the majority needs it.
  *
  * <p>It needs no lock, because the simulator runs one thread at a time.
  */
@@ -44,12 +44,14 @@ public final class SimulatedEtcd implements Etcd, Register {
 
   private record LateWrite(long dueMillis, Runnable write) {}
 
+  private final List<String> names;
   private final int size;
   private final BiConsumer<String, Bytes> onStored;
   private final MonotonicClock clock = MonotonicClock.system();
   private final SortedMap<String, Bytes> values = new TreeMap<>();
   private final Set<Integer> killed = new HashSet<>();
   private final Set<Integer> frozen = new HashSet<>();
+  private final Map<Integer, Long> syncMillis = new HashMap<>();
   private final List<Duration> delays = new ArrayList<>();
   private final List<SplittableRandom> losses = new ArrayList<>();
   private final List<SplittableRandom> holds = new ArrayList<>();
@@ -59,9 +61,14 @@ public final class SimulatedEtcd implements Etcd, Register {
   private long electedMillis = clock.millis();
 
   /** Creates an etcd whose members all run. {@code onStored} receives each write. */
-  public SimulatedEtcd(int size, BiConsumer<String, Bytes> onStored) {
-    this.size = size;
+  public SimulatedEtcd(List<String> names, BiConsumer<String, Bytes> onStored) {
+    this.names = List.copyOf(names);
+    this.size = names.size();
     this.onStored = onStored;
+  }
+
+  public SimulatedEtcd(int size, BiConsumer<String, Bytes> onStored) {
+    this(IntStream.range(0, size).mapToObj(at -> "e" + at).toList(), onStored);
   }
 
   @Override
@@ -75,12 +82,31 @@ public final class SimulatedEtcd implements Etcd, Register {
         () -> {
           killed.add(member);
           frozen.remove(member);
+          syncMillis.remove(member);
         });
   }
 
   @Override
   public void setFrozen(int member, boolean isFrozen) {
     changeMembers(isFrozen ? () -> frozen.add(member) : () -> frozen.remove(member));
+  }
+
+  @Override
+  public void delaySyncs(int member, Duration by) {
+    changeMembers(() -> syncMillis.put(member, by.toMillis()));
+  }
+
+  private long syncMillisOf(int member) {
+    return syncMillis.getOrDefault(member, 0L);
+  }
+
+  /** Returns how long the leader and a majority take to sync. */
+  private long commitMillis() {
+    return listRunning().stream()
+        .mapToLong(this::syncMillisOf)
+        .sorted()
+        .limit(size / 2 + 1)
+        .reduce(syncMillisOf(leader), Math::max);
   }
 
   private void changeMembers(Runnable change) {
@@ -96,6 +122,7 @@ public final class SimulatedEtcd implements Etcd, Register {
     return IntStream.range(0, size)
         .boxed()
         .filter(member -> !killed.contains(member) && !frozen.contains(member))
+        .filter(member -> syncMillisOf(member) < TIMEOUT_MILLIS)
         .toList();
   }
 
@@ -163,7 +190,8 @@ public final class SimulatedEtcd implements Etcd, Register {
     return new MemberList(
         "1",
         IntStream.range(0, size)
-            .mapToObj(at -> new MemberList.Member("" + at, "e" + at, List.of(), List.of(), false))
+            .mapToObj(
+                at -> new MemberList.Member("" + at, names.get(at), List.of(), List.of(), false))
             .toList());
   }
 
@@ -230,7 +258,10 @@ public final class SimulatedEtcd implements Etcd, Register {
     }
     T result = transaction.get();
     long answerMillis =
-        clock.millis() + TRIP_MILLIS + delays.stream().mapToLong(Duration::toMillis).sum();
+        clock.millis()
+            + TRIP_MILLIS
+            + commitMillis()
+            + delays.stream().mapToLong(Duration::toMillis).sum();
     if (answerMillis > deadlineMillis) {
       throw giveUpAt(deadlineMillis);
     }
@@ -267,8 +298,8 @@ public final class SimulatedEtcd implements Etcd, Register {
             .mapToObj(
                 at ->
                     new MemberStates.Member(
-                        "e" + at,
-                        working.contains(at) ? MemberStates.State.WORKS : MemberStates.State.SILENT,
+                        names.get(at),
+                        working.contains(at) ? judgeSpeed(at) : MemberStates.State.SILENT,
                         working.contains(at) && at == leader))
             .toList(),
         working.isEmpty() ? Optional.empty() : Optional.of(list()),
@@ -276,9 +307,19 @@ public final class SimulatedEtcd implements Etcd, Register {
         QUOTA_BYTES);
   }
 
+  private MemberStates.State judgeSpeed(int member) {
+    return Math.max(syncMillisOf(member), commitMillis()) > SLOW.toMillis()
+        ? MemberStates.State.SLOW
+        : MemberStates.State.WORKS;
+  }
+
   @Override
   public void moveLeader() {
-    leader = listRunning().stream().filter(at -> at != leader).findFirst().orElse(leader);
+    leader =
+        listRunning().stream()
+            .filter(at -> at != leader)
+            .min(Comparator.comparingLong(this::syncMillisOf))
+            .orElse(leader);
   }
 
   /** All clients share this object, and none has anything to release. */

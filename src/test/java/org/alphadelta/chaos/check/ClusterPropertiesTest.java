@@ -84,21 +84,31 @@ class ClusterPropertiesTest {
   /** The usual wait is a second. The fault begins {@code age} heights before the judged one. */
   @ParameterizedTest
   @CsvSource({
-    "v2, 0, 0, 1500, false, VALID",
-    "v2, 0, 0, 1501, false, INVALID",
-    "v2, 0, 0, 1000, true, INVALID",
-    "v2, 0, 1, 1000, false, INVALID",
-    "v1, 0, 1, 4000, true, VALID",
-    "v1, 0, 2, 4000, true, INVALID",
-    "v1, 1, 1, 1000, false, INVALID"
+    "v2, 0, 0, 1500, false, 0, VALID",
+    "v2, 0, 0, 1501, false, 0, INVALID",
+    "v2, 0, 0, 1000, true, 0, INVALID",
+    "v2, 0, 1, 1000, false, 0, INVALID",
+    "v1, 0, 1, 4000, true, 0, VALID",
+    "v1, 0, 2, 4000, true, 0, INVALID",
+    "v1, 1, 1, 1000, false, 0, INVALID",
+    "v2, 1, 1, 4000, true, 4001, VALID",
+    "v2, 1, 1, 4000, true, 4000, INVALID"
   })
   void onlyTheProposalThatAFaultMeetsMayCostTime(
-      String proposer, int age, int round, long waitMillis, boolean votesNil, Verdict expected) {
+      String proposer,
+      int age,
+      int round,
+      long waitMillis,
+      boolean votesNil,
+      long afterMillis,
+      Verdict expected) {
+    Optional<Duration> after =
+        Optional.of(Duration.ofMillis(afterMillis)).filter(Duration::isPositive);
     run.expecting(
         Records.with(
             Scenario.Expectations.NONE,
             "observations",
-            List.of(new Observation.KeepsPace("v1", Duration.ofMillis(500)))));
+            List.of(new Observation.KeepsPace("v1", Duration.ofMillis(500), after))));
     long last =
         LongStream.range(4, 8)
             .filter(

@@ -126,6 +126,7 @@ class HistoryFileTest {
                 ALPHA,
                 new OwnMessage.OfVote(run.vote("v1", ALPHA, HandMadeRun.prevote(2, 1), B))),
             new Event.StateAnswered("v1", ALPHA, 5, HandMadeRun.prevote(2, 1)),
+            new Event.ClusterReported("v1", List.of("v1b")),
             new Event.LivenessFailed("v1", "status 503"),
             new Event.ShutdownStarted(Event.EndCause.FINISHED),
             new Event.Interrupted(),

@@ -24,6 +24,12 @@ class ClustersIT {
   }
 
   @Test
+  @Tag("full")
+  void theChainsOutliveADeadHungOrSlowHostAndTheStatusNamesIt() {
+    ChaosRun.file(Path.of("src/test/scenarios/clusters/half-dead-hosts.conf")).assertValid();
+  }
+
+  @Test
   void aRestoredEtcdSuspendsTheValidatorUntilItsRecovery() {
     ChaosRun.file(Path.of("src/tools/resources/chaos/check/etcd-faults.conf")).assertValid();
   }

@@ -256,6 +256,18 @@ class ScriptedFaultsIT {
         "v1 v1b: etcd-away missed",
         OF_ETCD,
         "stays-live = [v1, v1b]"),
+    ETCD_SLOW_DISK(
+        TWO + HOSTS,
+        "etcd-slow-disk, node = v1",
+        25,
+        "v1 v1b v1c: etcd-member-lost",
+        "v1 v1b v1c: etcd-slow"),
+    ETCD_HUNG_DISK(
+        TWO + HOSTS,
+        "etcd-hung-disk, node = v1",
+        20,
+        "v1 v1b v1c: etcd-member-lost",
+        "v1 v1b v1c: etcd-slow"),
     ETCD_SLOW(
         FOUR + CLUSTER,
         "etcd-slow, node = v1",

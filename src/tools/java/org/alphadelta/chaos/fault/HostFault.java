@@ -214,6 +214,21 @@ public enum HostFault implements Labeled {
       CatalogEntry.ON_NODES,
       Set.of(Trait.CLUSTER, Trait.ETCD),
       (machine, given) -> machine.whole().killEtcd()),
+  ETCD_SLOW_DISK(
+      "Delays the syncs of the member of etcd on a machine's host, or of the only member.",
+      "Another member takes the lead, and the cluster's status names the slow one.",
+      CatalogEntry.ON_NODES,
+      Set.of(Trait.CLUSTER, Trait.ETCD, Trait.TRACES),
+      (machine, given) ->
+          machine.whole().delayEtcdSyncs(given.duration("by").orElse(Duration.ofMillis(600))),
+      Parameter.optional(
+          "by", Parameter.Type.DURATION, "The delay of each sync. The default is 600ms.")),
+  ETCD_HUNG_DISK(
+      "Holds back the syncs of the member of etcd on a machine's host, or of the only member, until the fault ends.",
+      "The other members go on, and the cluster's status names this one.",
+      CatalogEntry.ON_NODES,
+      Set.of(Trait.CLUSTER, Trait.ETCD, Trait.TRACES),
+      (machine, given) -> machine.whole().hangEtcdDisk()),
   ETCD_SLOW(
       "Delays every call to a cluster's etcd.",
       "The validator signs late, and the other validators keep deciding.",
@@ -290,6 +305,8 @@ public enum HostFault implements Labeled {
     KEEPS_DOWN,
     /** It acts inside the node's process, which must therefore start from the tools jar. */
     IN_PROCESS,
+    /** On real processes, it needs strace. */
+    TRACES,
     CUTS_POWER,
     SHIFTS_CLOCK,
     /** Calls of the disk fail, at which a node must stop. */

@@ -72,6 +72,10 @@ public interface Machine {
 
     void killEtcd();
 
+    void delayEtcdSyncs(Duration by);
+
+    void hangEtcdDisk();
+
     void delayEtcd(Duration by);
 
     void loseEtcdAnswers();

@@ -260,6 +260,13 @@ public sealed interface Event {
     }
   }
 
+  /**
+   * A machine of a validator in {@code expect.names-host} has given the status of its cluster.
+   *
+   * @param named the machines that it names, themselves or by the member of etcd on their host
+   */
+  record ClusterReported(String node, List<String> named) implements Event {}
+
   /** A machine in {@code expect.stays-live} has failed {@code /livez}, or has not answered it. */
   record LivenessFailed(String node, String detail) implements Event {}
 

@@ -3,6 +3,7 @@ package org.alphadelta.chaos.nodes;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.alphadelta.harness.Etcd;
 import org.alphadelta.harness.EtcdCluster;
@@ -34,11 +35,11 @@ public final class ClusterEtcd {
             : machines.stream().limit(QUORUM_HOSTS).map(NodeHome::name).toList();
     this.folder = first.siblingPath("etcd");
     List<String> names =
-        machines.stream().limit(hosts.size()).map(one -> one.name() + "-etcd").toList();
+        machines.stream().limit(hosts.size()).map(one -> nameMemberOn(one.name())).toList();
     EtcdCluster.writeSettings(run.terminal(), folder, names, first.member().p2pPort());
     if (Simulation.isActive()) {
       SigningTap tap = new SigningTap(run, first);
-      SimulatedEtcd simulated = new SimulatedEtcd(hosts.size(), tap::onStored);
+      SimulatedEtcd simulated = new SimulatedEtcd(names, tap::onStored);
       ClusterCalls.tapSigners(tap);
       EtcdAccess.read(folder).endpoints().forEach(one -> ClusterCalls.serveEtcd(one, simulated));
       this.members = simulated;
@@ -48,6 +49,10 @@ public final class ClusterEtcd {
       real.startAll();
       this.members = real;
     }
+  }
+
+  static String nameMemberOn(String host) {
+    return host + "-etcd";
   }
 
   /** Returns the option that leads a command to this etcd. */
@@ -86,6 +91,11 @@ public final class ClusterEtcd {
     if (hosts.contains(host)) {
       members.setFrozen(hosts.indexOf(host), frozen);
     }
+  }
+
+  /** Strikes the member on a machine's host, or the only one. A delay of zero ends that. */
+  synchronized void delaySyncs(String host, Duration by) {
+    members.delaySyncs(Math.max(0, hosts.indexOf(host)), by);
   }
 
   /** Takes a snapshot, and returns how to restore it. */

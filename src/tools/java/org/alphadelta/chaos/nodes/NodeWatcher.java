@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.nodes;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +26,9 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.node.api.json.JournalApi.EventJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
+import org.alphadelta.node.api.json.NodeApi.ClusterHealthJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
+import org.alphadelta.node.api.json.NodeApi.MachineHealthJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.operator.client.EventReader;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
@@ -128,6 +132,7 @@ final class NodeWatcher implements AutoCloseable {
     }
     if (reportsHealth) {
       runOnLoopUnlessClosed(() -> run.record(toHealthEvent(status.conditions())));
+      status.cluster().filter(any -> isNamingExpected()).ifPresent(this::recordNamedHosts);
     }
     for (ChainName chain : List.copyOf(listed)) {
       if (status.chains().stream()
@@ -148,6 +153,25 @@ final class NodeWatcher implements AutoCloseable {
                 fetchBlocks(chain, json.height(), true);
               });
     }
+  }
+
+  private boolean isNamingExpected() {
+    return run.scenario().expect().observations().stream()
+        .filter(Observation.NamesHost.class::isInstance)
+        .anyMatch(one -> one.node().equals(run.scenario().nodeOf(node.name())));
+  }
+
+  /** The sentence's first clause is its verdict, and each further one is about a fault. */
+  private void recordNamedHosts(ClusterHealthJson cluster) {
+    List<String> words =
+        Splitter.on(CharMatcher.anyOf(" ;:,."))
+            .splitToList(cluster.sentence().replaceFirst("[^;]*", ""));
+    List<String> named =
+        cluster.machines().stream()
+            .map(MachineHealthJson::name)
+            .filter(host -> words.contains(host) || words.contains(ClusterEtcd.nameMemberOn(host)))
+            .toList();
+    runOnLoopUnlessClosed(() -> run.record(new Event.ClusterReported(node.name(), named)));
   }
 
   private Event toHealthEvent(List<ConditionJson> conditions) {

@@ -28,6 +28,7 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.harness.Etcd;
 import org.alphadelta.harness.simulator.SimulatedProcess;
 
 /**
@@ -427,6 +428,18 @@ public final class Nodes implements Machines {
     public void killEtcd() {
       strikeServices(() -> etcd().killAllAndHoldDown(rule.id()), () -> etcd().release(rule.id()));
       record("kills etcd");
+    }
+
+    @Override
+    public void delayEtcdSyncs(Duration by) {
+      strikeServices(
+          () -> etcd().delaySyncs(host(), by), () -> etcd().delaySyncs(host(), Duration.ZERO));
+      record("holds back the syncs of a member of etcd");
+    }
+
+    @Override
+    public void hangEtcdDisk() {
+      delayEtcdSyncs(Etcd.HUNG);
     }
 
     private void strikeServices(Runnable start, Runnable end) {

@@ -145,6 +145,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.StateShared e -> {}
       case Event.SignatureAnswered e -> {}
       case Event.StateAnswered e -> {}
+      case Event.ClusterReported e -> {}
       case Event.LivenessFailed e -> {}
       case Event.MessageSent e -> {}
       case Event.MessageDelivered e -> {}

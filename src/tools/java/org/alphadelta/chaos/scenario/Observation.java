@@ -40,6 +40,15 @@ public sealed interface Observation {
    * round.
    *
    * @param within by how much the longest wait for a block may grow
+   * @param after for how long after the start of a fault the pace does not matter
    */
-  record KeepsPace(String node, Duration within) implements Observation {}
+  record KeepsPace(String node, Duration within, Optional<Duration> after) implements Observation {}
+
+  /**
+   * An element of {@code names-host}: the status of this validator's cluster names the host that a
+   * fault has struck.
+   *
+   * @param after how long after the start of the fault it must do so
+   */
+  record NamesHost(String node, Duration after) implements Observation {}
 }

@@ -75,6 +75,8 @@ record OperationFaults(
           HostFault.HOST_KILL,
           HostFault.HOST_PAUSE,
           HostFault.HOST_PAUSE,
+          HostFault.ETCD_SLOW_DISK,
+          HostFault.ETCD_HUNG_DISK,
           HostFault.SIGNER_KILL,
           HostFault.SIGNER_POWER_LOSS_AT_SYNC);
 
@@ -320,6 +322,8 @@ record OperationFaults(
             OF_MACHINES.stream()
                 .filter(one -> mayWipe || one != HostFault.WIPE)
                 .filter(one -> !one.has(Trait.ETCD) || model.usesEtcd(node))
+                // The only member would silence all machines for too long.
+                .filter(one -> !one.has(Trait.TRACES) || model.deployment().machines() > 2)
                 .filter(one -> !one.has(Trait.NEEDS_SIGNER) || model.hasSigner(node))
                 .filter(one -> !one.has(Trait.ON_SIGNER) || model.hasRedundantSigners(node))
                 .toList());

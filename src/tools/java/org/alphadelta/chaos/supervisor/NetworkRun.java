@@ -52,6 +52,7 @@ import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.OtherBuilds;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.SignerSetup;
+import org.alphadelta.harness.SyncDelay;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.Simulation;
 
@@ -168,9 +169,22 @@ public final class NetworkRun {
     List<String> lacks = new ArrayList<>();
     if (!Simulation.isActive()
         && scenario.network().clustered().stream().anyMatch(scenario.firstStage()::usesEtcd)
-        && !EtcdCluster.isInstalled()) {
+        && !EtcdCluster.isOnPath("etcd")) {
       lacks.add(
-          "This cluster needs etcd. Install the Debian packages etcd-server and etcd-client, or use --on sim.");
+          "This cluster needs etcd. Install the Debian package etcd-server, or use --on sim.");
+    }
+    if (!Simulation.isActive()
+        && scenario.operations().stream()
+            .anyMatch(one -> one.is("lose-etcd") && one.arguments().flag("snapshot"))
+        && !EtcdCluster.isOnPath("etcdctl")) {
+      lacks.add(
+          "A snapshot of etcd needs etcdctl. Install the Debian package etcd-client, or use --on sim.");
+    }
+    if (!Simulation.isActive()
+        && scenario.faults().stream().anyMatch(rule -> HostFault.has(rule, Trait.TRACES))
+        && !SyncDelay.isPossible()) {
+      lacks.add(
+          "A fault of etcd's disk needs strace, and on some systems root. Install it, or use --on sim.");
     }
 
     if (!scenario.deployment().tokens().isEmpty() && SignerSetup.findSoftHsm().isEmpty()) {

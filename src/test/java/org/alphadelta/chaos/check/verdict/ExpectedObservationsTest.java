@@ -53,6 +53,9 @@ class ExpectedObservationsTest {
           misses-heights = [v2]                                                | VALID
           misses-heights = [v1]                                                | INVALID
           misses-heights = [v3]                                                | UNKNOWN
+          names-host = { node = v1, after = 2s }                               | INVALID
+          names-host = { node = v1, after = 3s }                               | VALID
+          names-host = { node = v1, after = 4s }                               | UNKNOWN
           stays-live = [v2]                                                    | VALID
           stays-live = [v3]                                                    | INVALID
           stays-live = [v1b]                                                   | UNKNOWN
@@ -65,7 +68,11 @@ class ExpectedObservationsTest {
     run.withFault("kill", "v1");
     run.pass(10_000);
     run.add(new Event.RuleFired("kill", "v1", "kills", Optional.empty()));
-    run.pass(3_000);
+    run.add(new Event.RuleStarted("kill"));
+    run.pass(2_000);
+    run.add(new Event.ClusterReported("v1b", List.of("v1", "v1b")));
+    run.pass(1_000);
+    run.add(new Event.ClusterReported("v1b", List.of("v1")));
     run.add(
         new Event.HealthReported(
             "v2",

@@ -32,6 +32,7 @@ final class ExpectedObservations {
       case Observation.MissesHeights expected -> new MissesHeights(expected);
 
       case Observation.KeepsPace expected -> new KeepsPace(expected);
+      case Observation.NamesHost expected -> new NamesHost(expected);
       case Observation.StaysLive expected -> new StaysLive(expected);
     };
   }

@@ -60,8 +60,18 @@ final class KeepsPace extends NamedProperty {
     super(
         Kind.EXPECTATION,
         "expected-pace/" + expected.node(),
-        "The faults cost no round and no nil vote of %s, unless it was just proposing. The longest wait for a block grows by at most %s."
-            .formatted(expected.node(), Durations.formatSeconds(expected.within().toMillis())));
+        "The faults cost no round and no nil vote of %s, unless it was just proposing. The longest wait for a block grows by at most %s.%s"
+            .formatted(
+                expected.node(),
+                Durations.formatSeconds(expected.within().toMillis()),
+                expected
+                    .after()
+                    .map(
+                        after ->
+                            " The first "
+                                + Durations.formatSeconds(after.toMillis())
+                                + " of a fault do not count.")
+                    .orElse("")));
     this.expected = expected;
   }
 
@@ -111,7 +121,7 @@ final class KeepsPace extends NamedProperty {
             if (sinceMillis >= baselineMillis && untilMillis >= 0) {
               if (onsets.isEmpty() || untilMillis < onsets.getFirst().millis()) {
                 usualMillis.merge(chain.kind(), untilMillis - sinceMillis, Math::max);
-              } else if (usualMillis.containsKey(chain.kind())) {
+              } else if (usualMillis.containsKey(chain.kind()) && !isExcused(untilMillis)) {
                 findings.checked();
                 findFlaw(run.chain(chain), height, sinceMillis, usualMillis.get(chain.kind()), run)
                     .ifPresent(
@@ -141,6 +151,13 @@ final class KeepsPace extends NamedProperty {
     }
   }
 
+  private boolean isExcused(long millis) {
+    return expected
+        .after()
+        .filter(after -> millis - lastOnsetUntil(millis).millis() <= after.toMillis())
+        .isPresent();
+  }
+
   private Onset lastOnsetUntil(long millis) {
     return onsets.reversed().stream()
         .filter(one -> one.millis() <= millis)
@@ -155,7 +172,8 @@ final class KeepsPace extends NamedProperty {
       long usualMillis,
       RunFacts run) {
     Decision decision = height.getValue().decision.orElseThrow();
-    boolean wasStruck = lastOnsetUntil(decision.millis()).millis() >= sinceMillis;
+    boolean wasStruck =
+        expected.after().isEmpty() && lastOnsetUntil(decision.millis()).millis() >= sinceMillis;
     boolean hasLostProposal = false;
     for (int round = 0; round < decision.round(); round++) {
       String proposer =

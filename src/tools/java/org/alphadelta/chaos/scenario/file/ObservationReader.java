@@ -21,6 +21,7 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
           "never-journals",
           "misses-heights",
           "keeps-pace",
+          "names-host",
           "stays-live");
 
   List<Observation> readAll(ScenarioKey expect) {
@@ -66,7 +67,12 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
 
       case "journals" -> readJournaled(element, Observation.Journals::new);
       case "never-journals" -> readJournaled(element, Observation.NeverJournals::new);
-      default -> readPace(element.reportUnknownKeys(List.of("node", "within")));
+      case "names-host" ->
+          combine(
+              readValidator(element.reportUnknownKeys(List.of("node", "after"))),
+              readDuration(element, "after"),
+              Observation.NamesHost::new);
+      default -> readPace(element.reportUnknownKeys(List.of("node", "within", "after")));
     };
   }
 
@@ -80,11 +86,21 @@ record ObservationReader(Cast cast, Set<Mode> modes) {
     if (!cast.deployment().relays()) {
       element.reportProblem("'keeps-pace' must see the votes. Remove 'network.relays'.");
     }
+    Optional<Duration> after =
+        element.get("after").isGiven() ? readDuration(element, "after") : Optional.empty();
     return combine(
-        childOrReportMissing(element, "node").oneOf("validator", cast.network().members()),
-        childOrReportMissing(element, "within")
-            .duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION),
-        Observation.KeepsPace::new);
+        readValidator(element),
+        readDuration(element, "within"),
+        (node, within) -> new Observation.KeepsPace(node, within, after));
+  }
+
+  private Optional<String> readValidator(ScenarioKey element) {
+    return childOrReportMissing(element, "node").oneOf("validator", cast.network().members());
+  }
+
+  private static Optional<Duration> readDuration(ScenarioKey element, String key) {
+    return childOrReportMissing(element, key)
+        .duration(Duration.ofMillis(1), ScenarioLimits.RUN_DURATION);
   }
 
   private Optional<String> readNode(ScenarioKey element) {

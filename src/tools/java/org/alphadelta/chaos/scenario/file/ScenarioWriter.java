@@ -346,7 +346,13 @@ public final class ScenarioWriter {
       case Observation.MissesHeights e -> Map.entry("misses-heights", quoteIfNeeded(e.node()));
 
       case Observation.KeepsPace e ->
-          Map.entry("keeps-pace", keys.add("within", Durations.formatHocon(e.within())).toString());
+          Map.entry(
+              "keeps-pace",
+              keys.add("within", Durations.formatHocon(e.within()))
+                  .addIfPresent("after", e.after(), Durations::formatHocon)
+                  .toString());
+      case Observation.NamesHost e ->
+          Map.entry("names-host", keys.add("after", Durations.formatHocon(e.after())).toString());
       case Observation.StaysLive e -> Map.entry("stays-live", quoteIfNeeded(e.node()));
     };
   }
