@@ -504,6 +504,7 @@ public enum ConditionCode implements Labeled {
           ETCD_MEMBER_LOST,
           ETCD_SLOW,
           EXPIRY_NEAR,
+          SIGNER_REFUSES,
           SIGNER_LOST);
 
   private final Severity severity;

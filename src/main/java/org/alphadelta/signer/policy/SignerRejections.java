@@ -28,6 +28,8 @@ public final class SignerRejections {
   /** The code of a shared state that one signer has taken into its own files. */
   public static final String MOVED = "signer-state-moved";
 
+  private static final String UNLISTED = "signer-unlisted";
+
   private SignerRejections() {}
 
   public static Rejection malformed() {
@@ -232,9 +234,16 @@ public final class SignerRejections {
         "The etcd that answers was founded anew or forced, so the signer signs nothing. Stop it, and start a majority of the old members. If they are lost, stop all signers and run 'adn signer recover' at each.");
   }
 
+  /** A node takes a refusal by a store with an obstacle for a passing one, but this one lasts. */
+  public static Rejection asCondition(Rejection obstacle) {
+    return obstacle.code().equals(UNLISTED)
+        ? Rejection.of(ConditionCode.SIGNER_REFUSES.label(), obstacle.message())
+        : obstacle;
+  }
+
   public static Rejection unlisted(String signer) {
     return Rejection.of(
-        "signer-unlisted",
+        UNLISTED,
         "Signer "
             + signer
             + " was removed or replaced, so it signs nothing. Wipe it. If that was a mistake, add it again from a signer that stays.");

@@ -102,6 +102,7 @@ public final class EtcdWatch {
     List<Rejection> problems = new ArrayList<>();
     store
         .obstacle()
+        .map(SignerRejections::asCondition)
         .or(() -> state.flatMap(ValidatorState::suspension))
         .filter(why -> ConditionCode.ofSigner(why.code()).isPresent())
         .ifPresent(problems::add);

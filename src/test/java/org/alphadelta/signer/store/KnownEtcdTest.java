@@ -162,6 +162,8 @@ class KnownEtcdTest extends TwoSigners {
     assertThat(second.service.pong().unusable())
         .allMatch(key -> key.code().equals("signer-unlisted"))
         .isNotEmpty();
+    assertThat(second.service.pong().etcd().orElseThrow().problems())
+        .anyMatch(problem -> problem.code().equals("signer-refuses"));
 
     second = recover(second);
     assertThat(prevote(second, TARGET)).isEqualTo(DONE);
