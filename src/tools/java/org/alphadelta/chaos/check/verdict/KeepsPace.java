@@ -121,7 +121,7 @@ final class KeepsPace extends NamedProperty {
             if (sinceMillis >= baselineMillis && untilMillis >= 0) {
               if (onsets.isEmpty() || untilMillis < onsets.getFirst().millis()) {
                 usualMillis.merge(chain.kind(), untilMillis - sinceMillis, Math::max);
-              } else if (usualMillis.containsKey(chain.kind()) && !isExcused(untilMillis)) {
+              } else if (usualMillis.containsKey(chain.kind())) {
                 findings.checked();
                 findFlaw(run.chain(chain), height, sinceMillis, usualMillis.get(chain.kind()), run)
                     .ifPresent(
@@ -172,6 +172,9 @@ final class KeepsPace extends NamedProperty {
       long usualMillis,
       RunFacts run) {
     Decision decision = height.getValue().decision.orElseThrow();
+    if (isExcused(decision.millis())) {
+      return Optional.empty();
+    }
     boolean wasStruck =
         expected.after().isEmpty() && lastOnsetUntil(decision.millis()).millis() >= sinceMillis;
     boolean hasLostProposal = false;
