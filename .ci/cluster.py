@@ -541,7 +541,7 @@ def update_hosts(cluster: Cluster) -> int:
     etcd_id = str(cluster.etcd_status(1)["header"]["cluster_id"]).encode()
     # Each release has to sign without the other, and the first updated machine meets a slow leader.
     faults: dict[int, list[tuple[str, Callable[[], list[str]]]]] = {
-        1: [("killed", lambda: cluster.host(1)), ("slow disk", lambda: [f"e{cluster.leader()}"])],
+        1: [("frozen", lambda: cluster.host(1)), ("slow disk", lambda: [f"e{cluster.leader()}"])],
         2: [("cut off", lambda: cluster.host(3)), ("frozen", lambda: ["m1", "m2"])],
     }
     for n in HOSTS:
@@ -571,18 +571,17 @@ def update_hosts(cluster: Cluster) -> int:
 def require_old_release_silent(cluster: Cluster) -> None:
     """A copy of m3 from before its update returns with 0.5.0, as the validator's only machine."""
     net = cluster.net
-    updated, net.commands["m3"] = net.commands["m3"], [str(net.checkout / "adn"), "start", "--home", "m3-before"]
-    net.kill(*cluster.machines, how=signal.SIGTERM)
-    state = read_state(cluster)
-    net.start("m3")
-    wait_until("refusal by 0.5.0", lambda: "etcd-forged" in json.dumps(net.get("m3", "/v1/node/conditions")), 120)
-    heights = [net.get("v", f"/network/{chain}/height/latest") for chain in CHAINS]
-    time.sleep(8)
-    assert heights == [net.get("v", f"/network/{chain}/height/latest") for chain in CHAINS], "0.5.0 has signed"
-    assert state == read_state(cluster), "0.5.0 has changed the signing state"
     net.kill("m3")
-    net.commands["m3"] = updated
-    net.start(*cluster.machines)
+    net.commands["m3"] = [str(net.checkout / "adn"), "start", "--home", "m3-before"]
+    with cluster.fault("frozen", ["m1", "m2"]):
+        time.sleep(1)  # Their last writes may still be on the way.
+        state = read_state(cluster)
+        net.start("m3")
+        wait_until("refusal by 0.5.0", lambda: "etcd-forged" in json.dumps(net.get("m3", "/v1/node/conditions")), 120)
+        heights = [net.get("v", f"/network/{chain}/height/latest")["height"] for chain in CHAINS]
+        time.sleep(6)
+        assert heights == [net.get("v", f"/network/{chain}/height/latest")["height"] for chain in CHAINS], "0.5.0 has signed"
+        assert state == read_state(cluster), "0.5.0 has changed the signing state"
     await_blocks(net)
     require_no_evidence(cluster)
     say("0.5.0 signs nothing any more, and the updated machines go on")
