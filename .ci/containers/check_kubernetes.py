@@ -1,6 +1,6 @@
 """Types the commands of docs/tasks/kubernetes.md. The page's last section says what this proves.
 
-Usage: check_kubernetes.py single|clustered BUNDLE. `adn`, `etcd`, `jq` and the programs of Kubernetes must be on PATH.
+Usage: check_kubernetes.py single|clustered BUNDLE. `adn`, `etcd`, `etcdctl`, `jq` and the programs of Kubernetes must be on PATH.
 """
 
 import itertools
@@ -84,14 +84,47 @@ def clustered():
     require_cluster()
     wait_for("the disruption budget", lambda: budget()["disruptionsAllowed"] == 1)
     require(evict("adn-2") == 201 and evict("adn-1") == 429, "only one pod may be evicted")
-    type_all(commands("Rolling updates"))
     require_cluster()
+    update_beside_failures()
+    require_cluster()
+
+
+def update_beside_failures():
+    """Both failed pods still accept connections, and the machine still follows the chains, so only a real probe notices."""
+    member, machine = kubelet.named("etcd-0"), kubelet.named("adn-0")
+    member.container.signal("STOP")
+    routes = [f"blackhole {kubelet.named(f'etcd-{n}').address}" for n in range(3)]
+    shell("\n".join(f"ip -n {machine.address} route add {route}" for route in routes))
+    wait_for("two pods that are not ready", lambda: not member.is_ready and not machine.is_ready)
+    wait_for("the controller", lambda: all(count_available(name) == 2 for name in ("adn", "etcd")))
+    before = list_pods()
+    lines = commands("Rolling updates")
+    type_all(line for line in lines if "rollout status" not in line)
+    wait_for("the updates' first steps", lambda: list_pods() != before or find_held_updates() == {"adn", "etcd"})
+    require(list_pods() == before, "no pod is replaced while another is down")
+    require_signing()
+    member.container.signal("CONT")
+    shell("\n".join(f"ip -n {machine.address} route delete {route}" for route in routes))
+    type_all(line for line in lines if "rollout status" in line)
+    require(list_pods().isdisjoint(before), "the updates have replaced every pod")
+
+
+def list_pods():
+    return {pod["metadata"]["uid"] for pod in api(NAMESPACE + "/pods")["items"]}
+
+
+def count_available(name):
+    return api("/apis/apps/v1/namespaces/adn/statefulsets/" + name)["status"]["availableReplicas"]
+
+
+def find_held_updates():
+    return {event["involvedObject"]["name"] for event in api(NAMESPACE + "/events")["items"] if "adn-update" in event["message"]}
 
 
 def require_cluster():
     """A replaced pod has a new address, so this also shows that its old one is forgotten."""
+    wait_for("six ready pods", lambda: {pod.uid for pod in list(kubelet.pods.values()) if pod.is_ready} == list_pods() and len(list_pods()) == 6)
     type_all([f"kubectl -n adn exec adn-{n} -- adn cluster status --home /var/lib/adn" for n in range(3)])
-    require(len(kubelet.pods) == 6, "three machines and three etcd members run")
     require_signing()
 
 

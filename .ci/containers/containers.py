@@ -16,6 +16,7 @@ import urllib.request
 REPOSITORY = pathlib.Path(__file__).resolve().parents[2]
 HOST = "10.0.0.1"
 PATIENCE_SECONDS = 600
+CRUN = ["crun", "--cgroup-manager=disabled"]
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 numbers = itertools.count(1)
@@ -125,8 +126,14 @@ class Container:
         bundle = pathlib.Path("/run/bundles", self.name)
         bundle.mkdir(parents=True, exist_ok=True)
         (bundle / "config.json").write_text(json.dumps(self.spec))
-        return ["crun", "--cgroup-manager=disabled", "run", "--no-new-keyring", "--bundle", str(bundle), self.name]
+        return [*CRUN, "run", "--no-new-keyring", "--bundle", str(bundle), self.name]
 
-    def execute(self, arguments):
-        user = "--user={uid}:{gid}".format(**self.process["user"])
-        return subprocess.run(["crun", "--cgroup-manager=disabled", "exec", user, self.name] + arguments).returncode
+    def execute(self, arguments, **options):
+        """Runs another process with the container's user, variables and directory, and returns its exit code."""
+        with tempfile.NamedTemporaryFile("w", dir="/run") as process:
+            json.dump(self.process | {"args": arguments}, process)
+            process.flush()
+            return subprocess.run([*CRUN, "exec", "--process", process.name, self.name], **options).returncode
+
+    def signal(self, name):
+        subprocess.run([*CRUN, "kill", self.name, name], check=True)

@@ -6,7 +6,6 @@ import os
 import pathlib
 import re
 import shutil
-import socket
 import ssl
 import threading
 import time
@@ -18,6 +17,7 @@ from containers import HOST, Container, background, get, shell, wait_for
 
 PORT = 6443
 ADMIN = "admin-token"
+MANAGER = "manager-token"
 NAMESPACE = "/api/v1/namespaces/adn"
 CONTROLLERS = "statefulset,job,disruption,serviceaccount,garbagecollector,pvc-protection"
 
@@ -37,7 +37,7 @@ def api(path, body=None, method=None):
 
 def start_control_plane():
     """Starts etcd, the API server and the controllers."""
-    pathlib.Path("tokens.csv").write_text(f"{ADMIN},admin,admin,system:masters\n")
+    pathlib.Path("tokens.csv").write_text(f"{ADMIN},admin,admin,system:masters\n{MANAGER},system:kube-controller-manager,manager\n")
     os.environ["KUBECONFIG"] = os.path.abspath("kubeconfig")
     os.environ["KUBECACHEDIR"] = os.path.abspath("kubecache")
     shell(f"""
@@ -47,7 +47,8 @@ def start_control_plane():
         kubectl config set-cluster test --server=https://{HOST}:{PORT} --certificate-authority=ca.pem
         kubectl config set-credentials admin --token={ADMIN}
         kubectl config set-context test --cluster=test --user=admin
-        kubectl config use-context test""")
+        kubectl config use-context test
+        sed s/{ADMIN}/{MANAGER}/ kubeconfig >manager-kubeconfig""")
     background("etcd", ["etcd", "--data-dir=/run/etcd"])
     background("kube-apiserver", [
         "kube-apiserver", "--etcd-servers=http://127.0.0.1:2379", f"--advertise-address={HOST}", f"--secure-port={PORT}",
@@ -56,8 +57,8 @@ def start_control_plane():
         "--service-account-issuer=https://test", "--service-account-key-file=ca.key", "--service-account-signing-key-file=ca.key"])
     wait_for("the API server", is_ready)
     background("kube-controller-manager", [
-        "kube-controller-manager", "--kubeconfig=kubeconfig", "--leader-elect=false", "--secure-port=0",
-        "--controllers=" + CONTROLLERS])
+        "kube-controller-manager", "--kubeconfig=manager-kubeconfig", "--leader-elect=false", "--secure-port=0",
+        "--use-service-account-credentials", "--controllers=" + CONTROLLERS])
 
 
 def is_ready():
@@ -125,11 +126,28 @@ def volume(source, pod):
     return folder
 
 
+def repeat(step, until):
+    """Calls `step` every second in the background. An exception fails the check."""
+
+    def run():
+        try:
+            while not until.wait(1):
+                step()
+        except Exception:
+            traceback.print_exc()
+            os._exit(1)
+
+    thread = threading.Thread(target=run, daemon=True)
+    thread.start()
+    return thread
+
+
 class Pod:
     """A running pod with one container. Unlike the kubelet, this never restarts it: an exit fails the check."""
 
     def __init__(self, bundle, pod, address):
         self.name, self.address, self.reported = pod["metadata"]["name"], address, None
+        self.uid, self.is_ready, self.passed_at = pod["metadata"]["uid"], False, 0
         self.spec, security = pod["spec"], pod["spec"]["securityContext"]
         (container,) = self.spec["containers"]
         variables = {}
@@ -142,41 +160,52 @@ class Pod:
         if "subdomain" in self.spec:
             publish(f"{self.name}.{self.spec['subdomain']}", address)
         self.container = Container(bundle, container["args"], variables, address)
-        if container.get("command") == ["etcd"]:  # the local program stands in for etcd's image
-            self.container.mount(shutil.which("etcd"), "/etcd", read_only=True)
-            self.container.process.update(args=["/etcd", *container["args"]], cwd=container["workingDir"])
+        if container.get("command") == ["etcd"]:  # the local programs stand in for etcd's image
+            for program in ("etcd", "etcdctl"):
+                self.container.mount(shutil.which(program), "/usr/bin/" + program, read_only=True)
+            self.container.process.update(args=["etcd", *container["args"]], cwd=container["workingDir"])
         self.container.process["user"] = {"uid": security["runAsUser"], "gid": security["runAsGroup"]}
         folders = {source["name"]: volume(source, pod) for source in self.spec["volumes"]}
         for mount in container["volumeMounts"]:
             source = sub_path(folders[mount["name"]], expand(mount.get("subPathExpr", mount.get("subPath", "."))))
             self.container.mount(source, mount["mountPath"], mount.get("readOnly", False))
         self.process = background(self.name, self.container.command())
+        self.stopping = threading.Event()
+        self.reporter = repeat(self.report, until=self.stopping)
 
     def passes(self, probe):
+        if "exec" in probe:
+            return self.container.execute(probe["exec"]["command"], capture_output=True) == 0
+        request = probe["httpGet"]
+        (port,) = [port["containerPort"] for port in self.spec["containers"][0]["ports"] if port["name"] == request["port"]]
+        return get(f"http://{self.address}:{port}{request['path']}", probe["timeoutSeconds"]) is not None
+
+    def probe(self):
+        """A ready pod is probed at the manifest's pace, and stays ready until its failures could have reached the threshold."""
         (container,) = self.spec["containers"]
-        if probe not in container:
-            return True
-        request = container[probe].get("httpGet") or container[probe]["tcpSocket"]
-        (port,) = [port["containerPort"] for port in container["ports"] if port["name"] == request["port"]]
-        if "path" not in request:
-            with socket.socket() as connection:
-                return connection.connect_ex((self.address, port)) == 0
-        return get(f"http://{self.address}:{port}{request['path']}", container[probe]["timeoutSeconds"]) is not None
+        period, threshold = (container["readinessProbe"][key] for key in ("periodSeconds", "failureThreshold"))
+        if time.monotonic() >= self.passed_at + period:
+            if all(self.passes(container[name]) for name in ("startupProbe", "livenessProbe", "readinessProbe") if name in container):
+                self.passed_at = time.monotonic()
+        return time.monotonic() < self.passed_at + period * threshold
 
     def report(self):
         """Probes the pod, and tells the API server what has changed."""
         code, is_job = self.process.poll(), self.spec["restartPolicy"] == "Never"
         if code is not None and (code != 0 or not is_job):
             raise RuntimeError(f"{self.name} has exited with code {code}:\n" + pathlib.Path(self.name + ".log").read_text()[-2000:])
-        ready = not is_job and all(self.passes(kind + "Probe") for kind in ("startup", "liveness", "readiness"))
+        ready = not is_job and self.probe()
         if self.reported != (code, ready):
             self.reported = (code, ready)
             now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-            api(f"{NAMESPACE}/pods/{self.name}/status", method="PATCH", body={"status": {
+            api(f"{NAMESPACE}/pods/{self.name}/status", method="PATCH", body={"metadata": {"uid": self.uid}, "status": {
                 "phase": "Running" if code is None else "Succeeded", "podIP": self.address,
                 "conditions": [{"type": "Ready", "status": str(ready), "lastTransitionTime": now}]}})
+            self.is_ready = ready
 
     def stop(self):
+        self.stopping.set()
+        self.reporter.join()
         self.process.terminate()
         self.process.wait(self.spec["terminationGracePeriodSeconds"])
 
@@ -186,25 +215,15 @@ class Kubelet:
 
     def __init__(self, bundle, addresses):
         self.bundle, self.addresses, self.pods = bundle, addresses, {}
-        threading.Thread(target=self.run, daemon=True).start()
+        repeat(self.reconcile, until=threading.Event())
 
     def named(self, name):
         return next(pod for pod in list(self.pods.values()) if pod.name == name)
 
-    def run(self):
-        try:
-            while True:
-                self.reconcile({pod["metadata"]["uid"]: pod for pod in api(NAMESPACE + "/pods")["items"]})
-                time.sleep(1)
-        except Exception:
-            traceback.print_exc()
-            os._exit(1)
-
-    def reconcile(self, wanted):
+    def reconcile(self):
+        wanted = {pod["metadata"]["uid"]: pod for pod in api(NAMESPACE + "/pods")["items"]}
         for uid in self.pods.keys() - wanted.keys():
             self.pods[uid].stop()
             del self.pods[uid]
         for uid in wanted.keys() - self.pods.keys():
             self.pods[uid] = Pod(self.bundle, wanted[uid], next(self.addresses))
-        for pod in self.pods.values():
-            pod.report()

@@ -3,11 +3,12 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: etcd
+  labels: {adn-update: one-at-a-time}
 spec:
   replicas: 3
   serviceName: etcd
   podManagementPolicy: Parallel
-  # The kubelet has no client certificate for a real probe, so a member gets this long to catch up.
+  # Longer than the probe needs to notice a member that fails soon after its start.
   minReadySeconds: 20
   selector:
     matchLabels: {app.kubernetes.io/name: etcd}
@@ -40,15 +41,21 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
+            - {name: ETCDCTL_ENDPOINTS, value: "https://$(POD_NAME).etcd:2379"}
           ports:
             - {name: client, containerPort: 2379}
             - {name: peer, containerPort: 2380}
+          # A read like a signer's. It fails on a learner, and on a member that is cut off, lags behind or has a hung disk.
           readinessProbe:
-            tcpSocket: {port: client}
+            exec:
+              command: [etcdctl, --cacert=ca.pem, --cert=member.pem, --key=member.key, --command-timeout=2s, get, ready]
             periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 2
+          # With 100 validators, a member takes up to 400 MiB. The rest is for the probe and for a member that catches up.
           resources:
-            requests: {cpu: 200m, memory: 512Mi}
-            limits: {memory: 512Mi}
+            requests: {cpu: 200m, memory: 768Mi}
+            limits: {memory: 768Mi}
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             allowPrivilegeEscalation: false

@@ -5,6 +5,7 @@ resources:
   - statefulset.yaml
   - services.yaml
   - disruption-budget.yaml
+  - update-policy.yaml
   - network-policy.yaml
 images:
   # Add newName with the place in your registry to which you have copied the image.

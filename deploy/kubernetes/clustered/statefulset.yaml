@@ -2,13 +2,14 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: adn
+  labels: {adn-update: one-at-a-time}
 spec:
-  # The ConfigMap and the Secret have files for exactly these pods.
+  # The Secret has files for exactly these pods.
   replicas: 3
   serviceName: adn
   # The pods form their cluster together, so none may wait until another is ready.
   podManagementPolicy: Parallel
-  # A pod is ready when it has the newest blocks. It needs a little longer to warm up for signing.
+  # Lets a machine warm up, and the probe notice one that fails soon after its start.
   minReadySeconds: 20
   selector:
     matchLabels: {app.kubernetes.io/name: adn}
@@ -41,7 +42,6 @@ spec:
             - name: POD_NAME
               valueFrom:
                 fieldRef: {fieldPath: metadata.name}
-            - {name: ADN_KEYS_NODE_KEY_FILE, value: keys/$(POD_NAME).key}
             - {name: ADN_P2P_HOST, value: 0.0.0.0}
             - {name: ADN_REST_HOST, value: 0.0.0.0}
             - {name: ADN_JAVA_OPTS, value: -Xmx768m}
@@ -61,11 +61,12 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # With ?cluster, a machine that only follows the chains does not pass for one that signs.
           readinessProbe:
-            httpGet: {path: /readyz, port: rest}
+            httpGet: {path: "/readyz?cluster", port: rest}
             periodSeconds: 5
             timeoutSeconds: 5
-            failureThreshold: 3
+            failureThreshold: 2
           # There is no CPU limit, because a throttled validator votes late.
           resources:
             requests: {cpu: "1", memory: 1536Mi}
@@ -77,26 +78,26 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: home, mountPath: /var/lib/adn}
-            - {name: config, mountPath: /var/lib/adn/config/adn.conf, subPathExpr: $(POD_NAME).conf, readOnly: true}
-            - {name: config, mountPath: /var/lib/adn/config/pins.json, subPath: pins.json, readOnly: true}
-            - {name: keys, mountPath: /var/lib/adn/keys, readOnly: true}
-            # Without this line, signer/ would be created as a mere parent of the next two, and belong to root.
+            # The script `upload` names these files. It refuses a home with a file that has no line here.
+            - {name: files, mountPath: /var/lib/adn/config/adn.conf, subPathExpr: $(POD_NAME)_config_adn.conf, readOnly: true}
+            - {name: files, mountPath: /var/lib/adn/config/pins.json, subPathExpr: $(POD_NAME)_config_pins.json, readOnly: true}
+            - {name: files, mountPath: /var/lib/adn/keys/node.key, subPathExpr: $(POD_NAME)_keys_node.key, readOnly: true}
+            - {name: files, mountPath: /var/lib/adn/keys/passphrase, subPathExpr: $(POD_NAME)_keys_passphrase, readOnly: true}
+            - {name: files, mountPath: /var/lib/adn/keys/validator.pub, subPathExpr: $(POD_NAME)_keys_validator.pub, readOnly: true}
+            # The signer writes its floor here. Without this line, signer/ would be a mere parent of the next two, and belong to root.
             - {name: home, mountPath: /var/lib/adn/signer, subPath: signer}
-            - {name: config, mountPath: /var/lib/adn/signer/signer.conf, subPathExpr: $(POD_NAME)-signer.conf, readOnly: true}
-            - {name: signer-keys, mountPath: /var/lib/adn/signer/keys, readOnly: true}
+            - {name: files, mountPath: /var/lib/adn/signer/signer.conf, subPathExpr: $(POD_NAME)_signer_signer.conf, readOnly: true}
+            # All signers have the same keys. They are mounted as a folder, because a rotation adds a file.
+            - {name: files, mountPath: /var/lib/adn/signer/keys, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
-        - name: config
-          configMap: {name: adn-config}
-        - name: keys
-          secret: {secretName: adn-keys, defaultMode: 0400}
-        - name: signer-keys
+        - name: files
           projected:
             defaultMode: 0400
             sources:
-              - secret: {name: adn-signer-keys}
+              - secret: {name: adn-machines}
               - secret:
-                  name: etcd-client
+                  name: adn-machines
                   items:
                     - {key: endpoints, path: etcd/endpoints}
                     - {key: ca.pem, path: etcd/ca.pem}

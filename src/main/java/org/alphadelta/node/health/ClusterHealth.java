@@ -76,6 +76,14 @@ public record ClusterHealth(
             .toList());
   }
 
+  public MachineState ownState() {
+    return machines.stream()
+        .filter(one -> one.name().equals(self))
+        .map(Machine::state)
+        .findFirst()
+        .orElse(MachineState.UNKNOWN);
+  }
+
   public Verdict signs() {
     if (countReady() > 0) {
       return Verdict.YES;

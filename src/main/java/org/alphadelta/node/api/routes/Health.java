@@ -12,6 +12,8 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.CheckJson;
 import org.alphadelta.node.api.json.NodeApi.ReadyJson;
 import org.alphadelta.node.chain.monitor.Freshness;
+import org.alphadelta.node.health.ClusterHealth;
+import org.alphadelta.node.health.MachineState;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.NodeStatus.ChainProgress;
 
@@ -24,7 +26,11 @@ final class Health {
 
   /** Returns 200 if every check passes, and 503 otherwise. */
   static Answer readinessResponse(
-      NodeStatus status, boolean isLeftBehind, boolean journalAnswered, boolean verbose) {
+      NodeStatus status,
+      boolean isLeftBehind,
+      boolean journalAnswered,
+      boolean asMachine,
+      boolean verbose) {
     List<CheckJson> checks =
         new ArrayList<>(
             List.of(
@@ -43,6 +49,9 @@ final class Health {
     if (isLeftBehind) {
       checks.add(new CheckJson("network", false, LeftBehind.SENTENCE));
     }
+    if (asMachine) {
+      checks.add(checkMachine(status));
+    }
     boolean ready = checks.stream().allMatch(CheckJson::ok);
     ReadyJson json =
         new ReadyJson(
@@ -52,6 +61,18 @@ final class Health {
                 ? Optional.of(NodeResponses.conditions(status).conditions())
                 : Optional.empty());
     return Answer.of(ready ? Status.OK : Status.UNAVAILABLE, Answer.JSON, Json.write(json));
+  }
+
+  /**
+   * Returns the check on the strength of which an update stops the next machine. A validator
+   * outside the committee passes, because it has nothing to sign and must still be updated.
+   */
+  private static CheckJson checkMachine(NodeStatus status) {
+    Optional<MachineState> own = status.cluster().map(ClusterHealth::ownState);
+    return new CheckJson(
+        "machine",
+        own.filter(one -> one == MachineState.READY || one == MachineState.NO_MEMBER).isPresent(),
+        own.map(MachineState::phrase).orElse("is not part of a cluster"));
   }
 
   /** Returns the chain from which the node answers. Earlier and later chains may be open too. */

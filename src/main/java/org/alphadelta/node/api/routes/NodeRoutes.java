@@ -66,6 +66,7 @@ public record NodeRoutes(NodePort node) {
                 "/readyz", "Check that the node is ready to serve clients", this::serveReadiness)
             .withOperationId("checkReady", ReadyJson.class)
             .withQuery("verbose", "If true, the response lists each check and each condition.")
+            .withQuery("cluster", "If true, the node must also be a ready machine of a cluster.")
             .asHealthCheck(),
         HttpOperation.get(
                 "/metrics", "Get metrics in the Prometheus text format", this::serveMetrics)
@@ -103,11 +104,12 @@ public record NodeRoutes(NodePort node) {
 
   private Answer serveReadiness(Call call) {
     boolean verbose = call.queryFlag("verbose");
+    boolean asMachine = call.queryFlag("cluster");
     CompletionStage<Boolean> journal = node.isJournalResponsive();
     NodeStatus status = await(node.status());
     boolean isLeftBehind =
         Stream.of(ChainKind.values()).anyMatch(kind -> LeftBehind.isLeft(node, kind));
-    return Health.readinessResponse(status, isLeftBehind, await(journal), verbose);
+    return Health.readinessResponse(status, isLeftBehind, await(journal), asMachine, verbose);
   }
 
   private Answer serveMetrics(Call call) {
