@@ -29,6 +29,11 @@ def type_all(lines):
         inside = re.fullmatch(r"kubectl -n adn exec (\S+) -- (.*)", line)
         if inside:
             wait_for("exit code 0", lambda: kubelet.named(inside[1]).container.execute(shlex.split(inside[2])) == 0)
+        elif "--wait 1s" in line:
+            require(subprocess.run(shlex.split(line)).returncode == 4, "the command ends with a timeout")
+        elif "wait --for=delete" in line:
+            shell(line)
+            wait_for("the end of the pods", lambda: not kubelet.pods)  # a real kubelet would have kept the command waiting
         else:
             shell(("timeout 600 " if "rollout status" in line else "") + line)
 
@@ -82,8 +87,13 @@ def clustered():
     found_network(1, init)  # so the chain needs the clustered validator's vote
     type_all(rest)
     require_cluster()
-    wait_for("the disruption budget", lambda: budget()["disruptionsAllowed"] == 1)
-    require(evict("adn-2") == 201 and evict("adn-1") == 429, "only one pod may be evicted")
+    for name in ("etcd-1", "etcd-2"):
+        kubelet.named(name).kill()
+    # The page asks for this option if the chain waits for the validator.
+    type_all(line.replace("signer recover", "signer recover --accept-double-signing") for line in commands("etcd has lost its majority"))
+    require_cluster()
+    kubelet.named("etcd-1").kill()
+    type_all(commands("A volume of the cluster is lost"))
     require_cluster()
     update_beside_failures()
     require_cluster()
@@ -91,12 +101,15 @@ def clustered():
 
 def update_beside_failures():
     """Both failed pods still accept connections, and the machine still follows the chains, so only a real probe notices."""
+    wait_for("the disruption budgets", lambda: count_evictable() == [1, 1])
     member, machine = kubelet.named("etcd-0"), kubelet.named("adn-0")
     member.container.signal("STOP")
     routes = [f"blackhole {kubelet.named(f'etcd-{n}').address}" for n in range(3)]
     shell("\n".join(f"ip -n {machine.address} route add {route}" for route in routes))
     wait_for("two pods that are not ready", lambda: not member.is_ready and not machine.is_ready)
     wait_for("the controller", lambda: all(count_available(name) == 2 for name in ("adn", "etcd")))
+    wait_for("the disruption budgets", lambda: count_evictable() == [0, 0])
+    require(evict("adn-2") == evict("etcd-2") == 429, "no second pod may be evicted")
     before = list_pods()
     lines = commands("Rolling updates")
     type_all(line for line in lines if "rollout status" not in line)
@@ -123,13 +136,19 @@ def find_held_updates():
 
 def require_cluster():
     """A replaced pod has a new address, so this also shows that its old one is forgotten."""
-    wait_for("six ready pods", lambda: {pod.uid for pod in list(kubelet.pods.values()) if pod.is_ready} == list_pods() and len(list_pods()) == 6)
-    type_all([f"kubectl -n adn exec adn-{n} -- adn cluster status --home /var/lib/adn" for n in range(3)])
+    wait_for("six ready pods", lambda: sum(pod.is_ready for pod in list(kubelet.pods.values())) == 6)
+    for n in range(3):
+        wait_for(f"adn-{n} to find all ready", lambda: finds_all_ready(kubelet.named(f"adn-{n}")))
     require_signing()
 
 
-def budget():
-    return api("/apis/policy/v1/namespaces/adn/poddisruptionbudgets/adn")["status"]
+def finds_all_ready(pod):
+    cluster = status(pod.address).get("cluster")
+    return cluster and cluster["redundant"] == "yes" and [machine["state"] for machine in cluster["machines"]] == ["ready"] * 3
+
+
+def count_evictable():
+    return [budget["status"]["disruptionsAllowed"] for budget in api("/apis/policy/v1/namespaces/adn/poddisruptionbudgets")["items"]]
 
 
 def evict(name):

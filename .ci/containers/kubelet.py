@@ -143,11 +143,11 @@ def repeat(step, until):
 
 
 class Pod:
-    """A running pod with one container. Unlike the kubelet, this never restarts it: an exit fails the check."""
+    """A running pod with one container. Unlike the kubelet, this never restarts it: an exit fails the check, unless the check has caused it."""
 
     def __init__(self, bundle, pod, address):
         self.name, self.address, self.reported = pod["metadata"]["name"], address, None
-        self.uid, self.is_ready, self.passed_at = pod["metadata"]["uid"], False, 0
+        self.uid, self.is_ready, self.is_killed, self.passed_at = pod["metadata"]["uid"], False, False, 0
         self.spec, security = pod["spec"], pod["spec"]["securityContext"]
         (container,) = self.spec["containers"]
         variables = {}
@@ -192,16 +192,24 @@ class Pod:
     def report(self):
         """Probes the pod, and tells the API server what has changed."""
         code, is_job = self.process.poll(), self.spec["restartPolicy"] == "Never"
-        if code is not None and (code != 0 or not is_job):
+        has_succeeded = is_job and code == 0
+        if code is not None and not has_succeeded and not self.is_killed:
             raise RuntimeError(f"{self.name} has exited with code {code}:\n" + pathlib.Path(self.name + ".log").read_text()[-2000:])
-        ready = not is_job and self.probe()
+        ready = not is_job and not self.is_killed and self.probe()
         if self.reported != (code, ready):
             self.reported = (code, ready)
+            state = {"terminated": {"exitCode": 0}} if has_succeeded else {"running": {}}
             now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
             api(f"{NAMESPACE}/pods/{self.name}/status", method="PATCH", body={"metadata": {"uid": self.uid}, "status": {
-                "phase": "Running" if code is None else "Succeeded", "podIP": self.address,
+                "phase": "Succeeded" if has_succeeded else "Running", "podIP": self.address,
+                "containerStatuses": [{"name": self.spec["containers"][0]["name"], "state": state}],
                 "conditions": [{"type": "Ready", "status": str(ready), "lastTransitionTime": now}]}})
             self.is_ready = ready
+
+    def kill(self):
+        """Ends the container for good, like one that fails at every restart."""
+        self.is_killed = True
+        self.container.signal("KILL")
 
     def stop(self):
         self.stopping.set()
