@@ -6,6 +6,7 @@ import os
 import pathlib
 import re
 import shutil
+import socket
 import ssl
 import threading
 import time
@@ -176,14 +177,17 @@ class Pod:
     def passes(self, probe):
         if "exec" in probe:
             return self.container.execute(probe["exec"]["command"], capture_output=True) == 0
-        request = probe["httpGet"]
+        request = probe.get("httpGet") or probe["tcpSocket"]
         (port,) = [port["containerPort"] for port in self.spec["containers"][0]["ports"] if port["name"] == request["port"]]
+        if "path" not in request:
+            with socket.socket() as connection:
+                return connection.connect_ex((self.address, port)) == 0
         return get(f"http://{self.address}:{port}{request['path']}", probe["timeoutSeconds"]) is not None
 
     def probe(self):
         """A ready pod is probed at the manifest's pace, and stays ready until its failures could have reached the threshold."""
         (container,) = self.spec["containers"]
-        period, threshold = (container["readinessProbe"][key] for key in ("periodSeconds", "failureThreshold"))
+        period, threshold = container["readinessProbe"]["periodSeconds"], container["readinessProbe"].get("failureThreshold", 3)
         if time.monotonic() >= self.passed_at + period:
             if all(self.passes(container[name]) for name in ("startupProbe", "livenessProbe", "readinessProbe") if name in container):
                 self.passed_at = time.monotonic()
