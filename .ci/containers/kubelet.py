@@ -162,6 +162,8 @@ class Pod:
             publish(f"{self.name}.{self.spec['subdomain']}", address)
         self.container = Container(bundle, container["args"], variables, address)
         if container.get("command") == ["etcd"]:  # the local programs stand in for etcd's image
+            # A new member exits until the others resolve its name, which they cache for 5 s. The kubelet would restart it.
+            time.sleep(6)
             for program in ("etcd", "etcdctl"):
                 self.container.mount(shutil.which(program), "/usr/bin/" + program, read_only=True)
             self.container.process.update(args=["etcd", *container["args"]], cwd=container["workingDir"])
