@@ -218,7 +218,8 @@ final class NodeProcess {
     try {
       rest = RestSettings.of(config);
     } catch (OperatorError e) {
-      return new Stop(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      return new Stop(
+          RestartRule.findLateFile(e).orElse(e).exitCode(), String.valueOf(e.getMessage()));
     }
     StartConversion.convertHome(disk, home);
     if (indexesAccounts()) {

@@ -113,7 +113,9 @@ final class StartCommand extends AdnCommand {
     try {
       return start();
     } catch (Exception failure) {
-      throw check ? failure : RestartRule.applyTo(failure, new HomeLayout(home.path()));
+      throw check
+          ? RestartRule.findLateFile(failure).map(Exception.class::cast).orElse(failure)
+          : RestartRule.applyTo(failure, new HomeLayout(home.path()));
     }
   }
 
@@ -203,7 +205,7 @@ final class StartCommand extends AdnCommand {
   }
 
   private void checkKeys(NodeConfig config) throws KeyFileException {
-    LateFiles.requireSecrets(config);
+    LateFiles.requireValidatorKey(config);
     KeyPair nodeKey = HomeFiles.readNodeKey(config);
     Optional<String> foreignKey =
         config.hasSiblings() ? StartSettings.checkListedNodeKey(config, nodeKey) : Optional.empty();
@@ -229,7 +231,7 @@ final class StartCommand extends AdnCommand {
     if (config.role() == NodeRole.VALIDATOR) {
       SigningHold.of(existing).requireNone(); // before the keys, which a retired home may have lost
     }
-    LateFiles.requireSecrets(config);
+    LateFiles.requireValidatorKey(config);
     awaitDiskSpaceIfRequested(config, existing);
     return runNode(config);
   }

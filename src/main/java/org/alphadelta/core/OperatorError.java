@@ -80,6 +80,12 @@ public final class OperatorError extends RuntimeException {
     return new OperatorError(exitCode, lines, Optional.of(problemCode));
   }
 
+  /** Names the failed call behind this error, and returns the error. */
+  public OperatorError causedBy(Throwable cause) {
+    initCause(cause);
+    return this;
+  }
+
   public boolean hasCode(String problemCode) {
     return code.filter(problemCode::equals).isPresent();
   }

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -170,10 +169,8 @@ public final class KeyFile {
       }
       SecretFile.requirePrivate(file);
       return Files.readString(file, StandardCharsets.ISO_8859_1);
-    } catch (NoSuchFileException e) {
-      throw KeyFileException.missing(file, "an encrypted key file");
     } catch (IOException e) {
-      throw KeyFileException.unusable(file, describeFailure(e), "a readable key file");
+      throw KeyFileException.unreadable(file, e, "a readable, encrypted key file");
     }
   }
 

@@ -1,5 +1,7 @@
 package org.alphadelta.core.crypto;
 
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.alphadelta.core.PublicKey;
 
@@ -21,8 +23,14 @@ public final class KeyFileException extends Exception {
     return code;
   }
 
-  static KeyFileException missing(Path file, String expected) {
-    return new KeyFileException(file, "key-file-missing", "no file", expected);
+  /** The file is missing, or cannot be read. Its cause lets a start be repeated later. */
+  static KeyFileException unreadable(Path file, IOException cause, String expected) {
+    KeyFileException failure =
+        cause instanceof NoSuchFileException
+            ? new KeyFileException(file, "key-file-missing", "no file", expected)
+            : unusable(file, KeyFile.describeFailure(cause), expected);
+    failure.initCause(cause);
+    return failure;
   }
 
   /** The file cannot be read or written, for example because of its permissions or a full disk. */

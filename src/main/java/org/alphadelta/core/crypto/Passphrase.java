@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -67,13 +66,11 @@ public final class Passphrase {
       }
       SecretFile.requirePrivate(file);
       text = Files.readString(file, StandardCharsets.UTF_8);
-    } catch (NoSuchFileException e) {
-      throw KeyFileException.missing(file, "a passphrase file");
+
     } catch (CharacterCodingException e) {
       throw KeyFileException.badPassphrase(file, "bytes that are not UTF-8");
     } catch (IOException e) {
-      throw KeyFileException.unusable(
-          file, KeyFile.describeFailure(e), "a readable passphrase file");
+      throw KeyFileException.unreadable(file, e, "a readable passphrase file");
     }
     // Skip the byte order mark that some editors add, since it is not part of the passphrase.
     String line =

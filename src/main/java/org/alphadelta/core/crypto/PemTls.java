@@ -257,11 +257,13 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
       return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8)
           .replace("\uFEFF", ""); // some editors begin a file with a byte order mark
     } catch (NoSuchFileException e) {
-      throw source.error("does not exist. Give the path of a PEM file.");
+      throw source.error("does not exist. Give the path of a PEM file.").causedBy(e);
     } catch (AccessDeniedException e) {
-      throw source.error("is not readable. Give this user permission to read it.");
+      throw source.error("is not readable. Give this user permission to read it.").causedBy(e);
     } catch (IOException e) {
-      throw source.error("cannot be read (" + e.getMessage() + "). Give the path of a PEM file.");
+      throw source
+          .error("cannot be read (" + e.getMessage() + "). Give the path of a PEM file.")
+          .causedBy(e);
     }
   }
 }

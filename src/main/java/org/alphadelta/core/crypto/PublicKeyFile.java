@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -65,10 +64,9 @@ public final class PublicKeyFile {
           .toList();
     } catch (IllegalArgumentException e) {
       throw KeyFileException.unusable(file, "a malformed key", EXPECTED);
-    } catch (NoSuchFileException e) {
-      throw KeyFileException.missing(file, EXPECTED);
+
     } catch (IOException e) {
-      throw KeyFileException.unusable(file, KeyFile.describeFailure(e), EXPECTED);
+      throw KeyFileException.unreadable(file, e, EXPECTED);
     }
   }
 }

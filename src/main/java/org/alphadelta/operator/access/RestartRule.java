@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -79,6 +80,10 @@ public final class RestartRule {
           .explainWriteFailure(what)
           .map(line -> new OperatorError(ExitCode.NO_ROOM, line));
     }
+    Optional<OperatorError> late = findLateFile(failure);
+    if (late.isPresent()) {
+      return late;
+    }
     if (call.isPresent()
         || root instanceof FileSystemException
         || (root instanceof IOException && REFUSED_OPENING.matcher(what).find())) {
@@ -91,6 +96,18 @@ public final class RestartRule {
     int own = OperatorErrors.of(failure).exitCode();
     return damage.isPresent() || own == ExitCode.USAGE || own == ExitCode.WRONG_BUILD
         ? findLack(home).or(() -> damage.flatMap(one -> findEmptyFolder(one, home)))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns exit code 13, with the reader's own message, for a key, a passphrase or a certificate
+   * that is missing or unreadable. It may still be on its way. A wrong one has no such cause, and
+   * so gets no restart, because a token locks after a few wrong PINs.
+   */
+  public static Optional<OperatorError> findLateFile(Throwable failure) {
+    return (failure instanceof OperatorError || failure instanceof KeyFileException)
+            && Throwables.getRootCause(failure) instanceof FileSystemException
+        ? Optional.of(new OperatorError(ExitCode.NOT_READY, OperatorErrors.of(failure).lines()))
         : Optional.empty();
   }
 

@@ -194,7 +194,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     try {
       return new SharedValues(readSettings().identity(), readLinkKey());
     } catch (KeyFileException unreadable) {
-      throw OperatorError.usage(String.valueOf(unreadable.getMessage()));
+      throw OperatorError.usage(String.valueOf(unreadable.getMessage())).causedBy(unreadable);
     }
   }
 
