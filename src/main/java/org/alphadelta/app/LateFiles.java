@@ -2,8 +2,6 @@ package org.alphadelta.app;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.ExitCode;
@@ -44,24 +42,14 @@ final class LateFiles {
               + " path, or create a home with 'adn init'.");
     }
     RestartRule.requireResources(home);
-    HomeVolumes.find(new HomeLayout(home.configDirectory())).requirePresent();
+    HomeVolumes.requireLinksOf(home.configDirectory());
   }
 
-  /** Fails if a key, a password or a certificate that the configuration needs is absent. */
-  static void requireSecrets(NodeConfig config) {
+  /** Fails if the validator's keys are absent, of which a home names none in particular. */
+  static void requireValidatorKey(NodeConfig config) {
     HomeLayout home = config.home();
-    List<Path> secrets = new ArrayList<>(List.of(config.passphraseFile(), config.nodeKeyFile()));
-    if (config.hasSeparateSigner()) {
-      secrets.add(config.validatorFile());
-    }
     if (config.hasBuiltInSigner()) {
-      secrets.add(new HomeLayout(home.builtInSigner()).signerSettings());
-      secrets.add(home.builtInSigner().resolve(SignerHome.LINK_KEY));
-    }
-    for (Path secret : secrets) {
-      if (Files.notExists(secret)) {
-        throw notReadyError(secret + " is missing. Mount or copy the file there.");
-      }
+      SignerHome.of(home.builtInSigner()).requireMounted();
     }
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
         && !config.hasSeparateSigner()

@@ -15,24 +15,27 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.ProcessLocal;
 
 /**
- * Decides who may write in a node's home or a signer's directory: only its owner, because the node
- * could not use a file that root has created or replaced. The classes that create, lock and delete
- * files ask this class, so no command has to.
+ * Keeps root from writing in the home of another user, because the node could not use a file that
+ * root has created or replaced. For everybody else the permissions decide, as for a pod that gets
+ * another user id. The classes that create, lock and delete files ask this class, so no command has
+ * to.
  *
  * <p>The owner is that of the file {@code format}, which adn writes before any data. The directory
  * itself, the configuration and the keys do not tell, because in Kubernetes they belong to root.
  */
 public final class HomeOwner {
-  /** The owners that this process's new files are known to get. */
-  private static final ProcessLocal<Set<Integer>> OWN_IDS =
+  /** The owners in whose homes this process is known to do no harm. */
+  private static final ProcessLocal<Set<Integer>> ALLOWED_IDS =
       new ProcessLocal<>(ConcurrentSkipListSet::new);
 
   /** On Linux, this belongs to the user of the process, who may have no name. */
   private static final Path PROCESS = Path.of("/proc/self");
 
+  private static final int ROOT = 0;
+
   private HomeOwner() {}
 
-  /** Returns false if a path, which need not exist, is in a home of another user. */
+  /** Returns false for root, if a path, which need not exist, is in a home of another user. */
   public static boolean mayWrite(Path path) {
     return findRefusal(path).isEmpty();
   }
@@ -58,16 +61,17 @@ public final class HomeOwner {
   private static Optional<String> findRefusal(Path home, Path format) {
     try {
       int id = readOwnerId(format);
-      if (OWN_IDS.get().contains(id)
-          || (Files.exists(PROCESS) && readOwnerId(PROCESS) == id)
-          || newFileBelongsTo(id, home)) {
-        OWN_IDS.get().add(id);
+      if (ALLOWED_IDS.get().contains(id)
+          || (Files.exists(PROCESS) && readOwnerId(PROCESS) != ROOT)
+          || id == ROOT
+          || !wouldGiveFilesToRoot(home)) {
+        ALLOWED_IDS.get().add(id);
         return Optional.empty();
       }
       String owner = Files.getOwner(format).getName();
       return Optional.of(
           lenientFormat(
-              "%s belongs to the user %s, and adn writes there only as that user. Run the command as %s. Use 'chown -R' only if its node or signer is to run as another user.",
+              "%s belongs to the user %s, who could not use files that root writes there. Run the command as %s. Use 'chown -R' only if its node or signer is to run as another user.",
               home, owner, owner));
     } catch (NoSuchFileException deletedMeanwhile) {
       return Optional.empty();
@@ -81,11 +85,11 @@ public final class HomeOwner {
   }
 
   /** A network volume may give all files one owner, whoever creates them. */
-  private static boolean newFileBelongsTo(int id, Path home) throws IOException {
+  private static boolean wouldGiveFilesToRoot(Path home) throws IOException {
     try {
       Path probe = Files.createTempFile(home, ".adn", "");
       try {
-        return readOwnerId(probe) == id;
+        return readOwnerId(probe) == ROOT;
       } finally {
         Files.delete(probe);
       }

@@ -43,6 +43,20 @@ public final class HomeVolumes {
           "signing",
           "state");
 
+  /** What else a start needs at the top. Any other entry there may lead to a share that hangs. */
+  private static final Set<String> NEEDED =
+      Set.of(
+          "admin-tokens.json",
+          "config",
+          "engine",
+          "format",
+          "genesis.cache",
+          "keys",
+          "lock",
+          "run",
+          "signer.conf",
+          "volumes");
+
   /** Ends the walk if a link leads into a large foreign tree. A chain pair has about 20. */
   private static final int MAX_FOLDERS = 10_000;
 
@@ -56,13 +70,25 @@ public final class HomeVolumes {
   /** The home, and the folders that are links or mount points, each with its device and inode. */
   private final Map<Path, Object> entrances = new LinkedHashMap<>();
 
-  private HomeVolumes(HomeLayout home) {
+  private final boolean isWhole;
+
+  private HomeVolumes(HomeLayout home, boolean isWhole) {
     this.home = home;
+    this.isWhole = isWhole;
   }
 
   /** Walks through the home's data, along links but not into hidden folders. It writes nothing. */
   public static HomeVolumes find(HomeLayout home) {
-    HomeVolumes found = new HomeVolumes(home);
+    return walk(home, false);
+  }
+
+  /** Fails with exit code 13 if any link at the top of a folder leads nowhere. */
+  public static void requireLinksOf(Path folder) {
+    walk(new HomeLayout(folder), true).requirePresent();
+  }
+
+  private static HomeVolumes walk(HomeLayout home, boolean isWhole) {
+    HomeVolumes found = new HomeVolumes(home, isWhole);
     Set<Object> seen = new HashSet<>();
     found.noteEntry(home.root(), seen);
     for (int next = 0; next < Math.min(found.folders.size(), MAX_FOLDERS); next++) {
@@ -77,7 +103,7 @@ public final class HomeVolumes {
         firstOnVolume.putIfAbsent(Volumes.volumeId(folder), folder);
       }
       new FileDisk()
-          .list(folder, name -> !name.startsWith("."))
+          .list(folder, name -> !name.startsWith(".") && isNeeded(folder, name))
           .forEach(name -> noteEntry(folder.resolve(name), seen));
     } catch (DiskFailure failure) {
       // A running node may have deleted the folder, or it is closed to this user.
@@ -104,10 +130,17 @@ public final class HomeVolumes {
     }
   }
 
+  private boolean isNeeded(Path folder, String name) {
+    return isWhole || !isTop(folder) || WITH_DATA.contains(name) || NEEDED.contains(name);
+  }
+
   private boolean mayHoldData(Path folder) {
-    Path parent = AtomicFile.parentOf(folder);
-    boolean isAtTop = parent.equals(home.root()) || parent.equals(home.builtInSigner());
-    return !isAtTop || WITH_DATA.contains(String.valueOf(folder.getFileName()));
+    return !isTop(AtomicFile.parentOf(folder))
+        || WITH_DATA.contains(String.valueOf(folder.getFileName()));
+  }
+
+  private boolean isTop(Path folder) {
+    return folder.equals(home.root()) || folder.equals(home.builtInSigner());
   }
 
   /** Returns the home and its folders with data, parents first. */

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A home whose folders and files are real mount points and links. */
 @Tag("slow")
@@ -157,6 +159,17 @@ class VolumesTest {
     volumes.unmount(backups);
     assertThat(running.findDetached()).isEmpty();
     HomeLock.acquire(home).close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"backups", "archive", "signer/backups"})
+  void aLinkThatAStartDoesNotNeedMayLeadNowhere(String name) throws IOException {
+    HomeLayout home = new HomeLayout(directory);
+    Files.createDirectories(home.builtInSigner());
+    Files.createSymbolicLink(directory.resolve(name), directory.resolve("unmounted/share"));
+
+    HomeLock.acquire(home).close();
+    assertThat(HomeVolumes.find(home).findAbsent()).isEmpty();
   }
 
   /** Fails for a new folder of {@link HomeLayout} that the walk does not enter. */
