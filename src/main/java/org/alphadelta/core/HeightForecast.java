@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -18,9 +19,24 @@ public record HeightForecast(long height, long nowMillis, OptionalLong intervalM
   public static final HeightForecast NONE =
       new HeightForecast(Long.MAX_VALUE, 0, OptionalLong.empty());
 
+  private static final long MINUTE_MILLIS = 60_000;
   private static final double YEAR_10000_MILLIS = 253_402_300_800_000.0;
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  /**
+   * Returns when a height is reached if every block follows after the shortest interval. It is
+   * empty if that is less than a minute before the usual estimate.
+   */
+  public Optional<String> formatEarliest(long future, long minIntervalMillis) {
+    double blocks = Math.max(0, future - height);
+    double earliest = nowMillis + blocks * minIntervalMillis;
+    return intervalMillis.isPresent()
+            && blocks * (intervalMillis.getAsLong() - minIntervalMillis) >= MINUTE_MILLIS
+            && earliest < YEAR_10000_MILLIS
+        ? Optional.of(MINUTE.format(Instant.ofEpochMilli((long) earliest)))
+        : Optional.empty();
+  }
 
   /**
    * Returns, for example, {@code 43210 (in about 24 h, at 2027-01-04 08:30 UTC)}. A height that has

@@ -42,6 +42,13 @@ final class AccountOptions {
               + "written to DIR/state, and the genesis holds only their Merkle root and count.")
   private Optional<Path> file = Optional.empty();
 
+  @Option(
+      names = "--addresses-of",
+      paramLabel = "NETWORK",
+      description =
+          "The listed accounts have the addresses of this network, such as testnet. Each key keeps its balance under its new address (default: the network of the genesis).")
+  private Optional<NetworkId> addressesOf = Optional.empty();
+
   @Option(names = "--no-accounts", description = "Start without any account.")
   private boolean none;
 
@@ -51,6 +58,9 @@ final class AccountOptions {
         Stream.of(inherits, none, file.isPresent() || !accounts.isEmpty()).filter(c -> c).count();
     if (chosen > 1) {
       throw OperatorError.usage("Give only one of " + CHOICES + ".");
+    }
+    if (addressesOf.isPresent() && file.isEmpty() && accounts.isEmpty()) {
+      throw OperatorError.usage("--addresses-of needs --accounts or --account.");
     }
     return chosen == 1;
   }
@@ -64,6 +74,11 @@ final class AccountOptions {
     return file;
   }
 
+  /** Returns the network whose prefix the listed addresses must have. */
+  NetworkId networkOfAddresses(NetworkId ofGenesis) {
+    return addressesOf.orElse(ofGenesis);
+  }
+
   /** Returns the accounts on the command line. Fails with exit code 2 if one is malformed. */
   List<GenesisAccount> parseListedAccounts(NetworkId network) {
     if (accounts.size() > MAX_LISTED) {
@@ -75,7 +90,7 @@ final class AccountOptions {
     List<GenesisAccount> parsed = new ArrayList<>();
     long sum = 0;
     for (String text : accounts) {
-      parsed.add(AccountsFile.parse(network, "--account", text));
+      parsed.add(AccountsFile.parse(networkOfAddresses(network), "--account", text));
       sum = AccountsFile.addBalance(sum, parsed.getLast(), "--account " + text);
     }
     return parsed;

@@ -71,7 +71,9 @@ public final class GenesisOptions {
     try {
       AccountsRoot stored =
           new AccountsFile(
-                  place.network(), file.get(), accounts.parseListedAccounts(place.network()))
+                  accounts.networkOfAddresses(place.network()),
+                  file.get(),
+                  accounts.parseListedAccounts(place.network()))
               .writeChunks(scratch, progress);
       return build(place, committee, Optional.of(stored), Optional.of(scratch));
     } catch (IOException | RuntimeException failure) {

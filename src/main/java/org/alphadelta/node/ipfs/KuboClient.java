@@ -29,7 +29,9 @@ public final class KuboClient {
   private static final int MAX_QUOTED_CHARACTERS = 200;
 
   /** The hash is named because a node's setting Import.HashFunction changes the default. */
-  private static final String OPTIONS = "cid-codec=raw&mhtype=sha2-256&pin=true";
+  /** Kubo before 0.40 takes a block above 1 MiB only with the last option. */
+  private static final String OPTIONS =
+      "cid-codec=raw&mhtype=sha2-256&pin=true&allow-big-block=true";
 
   private static final String ADDRESS_HINT =
       "Give --api the port of Addresses.API in Kubo's configuration, usually 5001.";

@@ -35,6 +35,7 @@ import org.alphadelta.storage.disk.Room;
  * length. It may have empty lines, comments from {@code #} to the end of a line, blanks around both
  * parts, any kind of line ending and a UTF-8 byte order mark.
  *
+ * @param network the one whose prefix the addresses have
  * @param more additional accounts from the command line
  */
 public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> more) {
@@ -68,11 +69,19 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
               "%s: the amount %s is too large. The limit is %s credits.",
               where, amount, MAX_CREDITS));
     }
+    String address = BLANK.trimFrom(text.substring(0, at));
     try {
-      return new GenesisAccount(
-          Address.parse(network, BLANK.trimFrom(text.substring(0, at))).key(), credits.longValue());
+      return new GenesisAccount(Address.parse(network, address).key(), credits.longValue());
     } catch (IllegalArgumentException e) {
-      throw OperatorError.usage(where + ": " + e.getMessage());
+      String advice =
+          Address.ofAnyNetwork(address)
+              .map(
+                  other ->
+                      ". If all addresses are of that network, add --addresses-of "
+                          + other.network()
+                          + ".")
+              .orElse("");
+      throw OperatorError.usage(where + ": " + e.getMessage() + advice);
     }
   }
 

@@ -16,6 +16,7 @@ import org.alphadelta.TestFiles;
 import org.alphadelta.TestVolumes;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Sha256;
@@ -81,6 +82,21 @@ class GenesisAccountsTest {
         .hasSizeLessThan(1_000);
     assertThat(cli.type("genesis show %s", directory.resolve("one/genesis.pair")).out())
         .containsPattern("accounts +" + Quantities.formatNumber(ACCOUNTS));
+  }
+
+  @Test
+  void theAddressesOfAnotherNetworkAreConvertedOnlyOnRequest() throws IOException {
+    List<String> old =
+        lines(3).stream()
+            .map(line -> Address.parse(NetworkId.TESTNET, line.replace("=7", "")).key())
+            .map(owner -> new Address(NetworkId.DEVNET, owner) + "=7")
+            .toList();
+    create("refused", old).isRefused(ExitCode.USAGE, "--addresses-of devnet");
+
+    create("converted", old, "--addresses-of", "devnet").exitsWith(0);
+    create("plain", lines(3)).exitsWith(0);
+    assertThat(directory.resolve("converted/genesis.pair"))
+        .hasSameBinaryContentAs(directory.resolve("plain/genesis.pair"));
   }
 
   @Test
