@@ -8,7 +8,6 @@ import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
-import org.alphadelta.node.config.Setting;
 import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.node.runtime.Journaling;
 import org.alphadelta.node.runtime.UpgradeProtocol;
@@ -19,10 +18,6 @@ public final class Upgrades {
 
   public static boolean present() {
     return false;
-  }
-
-  public static List<Setting<?>> settings() {
-    return List.of();
   }
 
   public static List<EventCodec<?>> codecs() {

@@ -89,11 +89,7 @@ public final class Main {
   /** Returns the context that the commands of this build share. */
   public static CliContext context(Shell shell) {
     return new CliContext(
-        shell,
-        readBuildInfo(),
-        Upgrades.settings(),
-        Suppliers.memoize(Main::journalTypes),
-        Upgrades.votePreflight());
+        shell, readBuildInfo(), Suppliers.memoize(Main::journalTypes), Upgrades.votePreflight());
   }
 
   private static CliContext.JournalTypes journalTypes() {

@@ -10,23 +10,17 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
 import org.alphadelta.node.config.BuildInfo;
-import org.alphadelta.node.config.Setting;
 import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.operator.access.CommandContext;
 
 /**
  * The dependencies of the commands, supplied by the application at start-up.
  *
- * @param settings the configuration keys that only this build of adn has
  * @param journal is asked only by commands that read a journal, because it loads every event's
  *     class
  */
 public record CliContext(
-    Shell shell,
-    BuildInfo build,
-    List<Setting<?>> settings,
-    Supplier<JournalTypes> journal,
-    VotePreflight preflight)
+    Shell shell, BuildInfo build, Supplier<JournalTypes> journal, VotePreflight preflight)
     implements CommandContext {
   /**
    * What this build knows about journals.
@@ -37,10 +31,6 @@ public record CliContext(
    */
   public record JournalTypes(
       EventCodecs codecs, List<Supplier<SemanticCheck>> checks, List<Journaled<?, ?>> actors) {}
-
-  public CliContext {
-    settings = List.copyOf(settings);
-  }
 
   @Override
   public EventCodecs codecs() {

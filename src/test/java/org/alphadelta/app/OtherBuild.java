@@ -44,6 +44,6 @@ public final class OtherBuild {
   private static CliContext context(BuildInfo.Kind kind, Shell shell) {
     CliContext own = Main.context(shell);
     BuildInfo build = new BuildInfo(kind, own.build().version(), own.build().modules());
-    return new CliContext(shell, build, own.settings(), own.journal(), own.preflight());
+    return new CliContext(shell, build, own.journal(), own.preflight());
   }
 }

@@ -22,6 +22,10 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.crypto.PemTls;
+import org.alphadelta.node.api.RestSettings;
+import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,7 +88,6 @@ class RestTlsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "missing.pem, node.key, missing.pem",
     "., node.key, certificate-file",
     "node.der, node.key, node.der",
     "cut.pem, node.key, cut.pem",
@@ -106,6 +109,19 @@ class RestTlsIT {
       assertThat(outcome.exitCode()).as(outcome.err()).isEqualTo(ExitCode.USAGE);
       assertThat(outcome.err()).hasLineCount(1).contains(culprit);
     }
+  }
+
+  @Test
+  void anArchiveFindsTheRelativeFilesOfItsNode() throws Exception {
+    HomeLayout node = new HomeLayout(directory);
+    for (String name : List.of("node.pem", "node.key")) {
+      Files.copy(files.resolve(name), directory.resolve(name));
+    }
+    NodeConfig archive =
+        ConfigLoader.loadFromText(
+            node.archive(),
+            "adn.network = testnet, adn.rest.tls { certificate-file = node.pem, key-file = node.key }");
+    assertThat(RestSettings.of(archive).tls()).isPresent();
   }
 
   @Test

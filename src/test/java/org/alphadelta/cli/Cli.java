@@ -110,7 +110,6 @@ public final class Cli {
     return new CliContext(
         shell,
         info,
-        List.of(),
         () -> new CliContext.JournalTypes(codecs, List.of(), JournaledActors.initialStates()),
         VotePreflight.NONE);
   }

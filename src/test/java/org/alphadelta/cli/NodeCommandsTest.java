@@ -206,7 +206,7 @@ class NodeCommandsTest {
 
     assertThat(cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0).err())
         .contains("adn.genesis.follow = chain");
-    NodeConfig loaded = ConfigLoader.load(new HomeLayout(home), Map.of(), Map.of(), List.of());
+    NodeConfig loaded = ConfigLoader.load(new HomeLayout(home), Map.of(), Map.of());
     assertThat(
             SentryAdvice.findYesVoteWarning(loaded, NetworkId.MAINNET, NetworkId.TESTNET::equals))
         .isPresent();

@@ -25,7 +25,6 @@ final class ScriptTerminal {
         new CliContext(
             typed.shell(),
             new BuildInfo(build, "1.2.3", List.of()),
-            List.of(),
             () -> new CliContext.JournalTypes(NodeEvents.codecs(), List.of(), List.of()),
             VotePreflight.NONE);
     String[] texts = new String[arguments.length];

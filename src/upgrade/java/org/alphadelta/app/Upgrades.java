@@ -11,7 +11,6 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
-import org.alphadelta.node.config.Setting;
 import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.node.runtime.Journaling;
 import org.alphadelta.node.runtime.UpgradeProtocol;
@@ -28,11 +27,6 @@ public final class Upgrades {
 
   public static boolean present() {
     return true;
-  }
-
-  /** Returns the configuration keys for upgrades. */
-  public static List<Setting<?>> settings() {
-    return List.of(UpgradeCommand.FREE_SPACE);
   }
 
   /** Returns the codecs of the upgrade's journal events. */

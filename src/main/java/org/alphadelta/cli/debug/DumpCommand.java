@@ -309,8 +309,7 @@ final class DumpCommand extends AdnCommand {
       CliContext own = context();
       Shell shell =
           new Shell(both, both, shell().environment(), Optional.empty(), shell().random());
-      var captured =
-          new CliContext(shell, own.build(), own.settings(), own.journal(), own.preflight());
+      var captured = new CliContext(shell, own.build(), own.journal(), own.preflight());
       parent.commands.apply(captured, arguments[0]).orElseThrow().execute(arguments);
       Files.writeString(to, text.toString());
     };

@@ -175,8 +175,8 @@ public final class InitCommand extends AdnCommand {
   protected int run() throws IOException, ConfigException, KeyFileException {
     HomeLayout created = new HomeLayout(home);
     HomeFiles.requireAbsentOrEmpty(created.root());
-    String text = ReferenceConf.render(knownSettings(), configOverrides());
-    NodeConfig config = ConfigLoader.loadFromText(created, text, context().settings());
+    String text = ReferenceConf.render(ConfigKeys.ALL, configOverrides());
+    NodeConfig config = ConfigLoader.loadFromText(created, text);
     NewHome planned =
         NewHome.readInputs(
             new NewHome.Request(
@@ -212,12 +212,6 @@ public final class InitCommand extends AdnCommand {
                             "--validator-key: found '" + text + "', expected 64 hex digits.")));
   }
 
-  private List<Setting<?>> knownSettings() {
-    List<Setting<?>> all = new ArrayList<>(ConfigKeys.ALL);
-    all.addAll(context().settings());
-    return all;
-  }
-
   private Map<String, String> configOverrides() {
     Map<String, String> chosen = new LinkedHashMap<>();
     chosen.put(ConfigKeys.NETWORK.key(), network.id().label());
@@ -250,7 +244,7 @@ public final class InitCommand extends AdnCommand {
     signerPort.ifPresent(v -> chosen.put(RemoteSignerKeys.PORT.key(), quote(v)));
     others.forEach(
         (key, value) -> {
-          List<String> known = knownSettings().stream().map(Setting::key).toList();
+          List<String> known = ConfigKeys.ALL.stream().map(Setting::key).toList();
           if (!known.contains(key)) {
             throw OperatorError.usage(
                 "--set: unknown key "

@@ -1,5 +1,7 @@
 package org.alphadelta.node.api;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.PemTls;
@@ -10,6 +12,7 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.RestKeys;
 import org.alphadelta.node.config.Setting;
 import org.alphadelta.node.config.Settings;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * The limits, proxies, origins and certificate of the public HTTP port, and whether it serves the
@@ -52,7 +55,17 @@ public record RestSettings(ClientPolicy clients, Optional<PemTls> tls, boolean h
       throw OperatorError.usage(
           setting.key() + " is not set. TLS needs both a certificate file and a key file.");
     }
-    return new PemTls.Source(setting.key(), config.home().root().resolve(name));
+    return new PemTls.Source(setting.key(), findFile(config.home(), name));
+  }
+
+  /** An archive has a copy of its node's configuration, whose relative paths begin in that home. */
+  private static Path findFile(HomeLayout home, String name) {
+    Path own = home.root().resolve(name);
+    Path root = home.root().toAbsolutePath().normalize();
+    HomeLayout node = new HomeLayout(root.resolve("..").normalize());
+    return Files.notExists(own) && node.archive().root().equals(root)
+        ? node.root().resolve(name)
+        : own;
   }
 
   /**

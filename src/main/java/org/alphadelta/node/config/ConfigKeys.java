@@ -258,6 +258,12 @@ public final class ConfigKeys {
           "Disk space, in MiB, for the files of one open upgrade proposal. Each account "
               + "counts as 128 bytes. The node does not download the accounts of a larger "
               + "proposal, and cannot vote Yes on it.");
+  public static final Setting<Integer> UPGRADE_FREE_SPACE =
+      KEYS.add(
+          "adn.upgrade.free-space-mib",
+          "512",
+          ValueFormat.integer(1, 1_000_000),
+          "Free disk space, in MiB, that the preflight of an upgrade requires for the new chains. It has no effect on mainnet.");
   public static final Setting<Boolean> JOURNAL_NATIVE =
       KEYS.add(
           "adn.journal.native",

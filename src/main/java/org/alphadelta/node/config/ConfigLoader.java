@@ -41,13 +41,11 @@ public final class ConfigLoader {
 
   private static final long MAX_BYTES = 1 << 20;
 
-  private final List<Setting<?>> known = new ArrayList<>(ConfigKeys.ALL);
+  private final List<Setting<?>> known = ConfigKeys.ALL;
   private final List<ConfigProblem> problems = new ArrayList<>();
   private boolean unreadable;
 
-  private ConfigLoader(List<Setting<?>> extra) {
-    known.addAll(extra);
-  }
+  private ConfigLoader() {}
 
   /** An unparsed value. {@code shown} is the text as the operator wrote it. */
   private record Raw(Object value, String shown, String origin) {}
@@ -58,16 +56,12 @@ public final class ConfigLoader {
    * @param options values from the command line, by full key
    * @param environment the process environment; only variables that start with {@code ADN_} are
    *     read
-   * @param extra keys of this build in addition to {@link ConfigKeys#ALL}
    * @throws ConfigException with all errors that were found
    */
   public static NodeConfig load(
-      HomeLayout home,
-      Map<String, String> options,
-      Map<String, String> environment,
-      List<Setting<?>> extra)
+      HomeLayout home, Map<String, String> options, Map<String, String> environment)
       throws ConfigException {
-    ConfigLoader loader = new ConfigLoader(extra);
+    ConfigLoader loader = new ConfigLoader();
     Map<String, Raw> raw = new TreeMap<>();
     loader.collectFromFile(home.config(), raw);
     return loader.buildConfig(home, raw, options, environment);
@@ -79,9 +73,8 @@ public final class ConfigLoader {
    *
    * @throws ConfigException with all errors that were found
    */
-  public static NodeConfig loadFromText(HomeLayout home, String text, List<Setting<?>> extra)
-      throws ConfigException {
-    ConfigLoader loader = new ConfigLoader(extra);
+  public static NodeConfig loadFromText(HomeLayout home, String text) throws ConfigException {
+    ConfigLoader loader = new ConfigLoader();
     Map<String, Raw> raw = new TreeMap<>();
     loader.parse(raw, "command line", () -> ConfigFile.parse(text, "command line"));
     return loader.buildConfig(home, raw, Map.of(), Map.of());
@@ -95,7 +88,7 @@ public final class ConfigLoader {
    */
   public static <T> T readOneOrDefault(
       HomeLayout home, Map<String, String> environment, Setting<T> setting) {
-    ConfigLoader loader = new ConfigLoader(List.of());
+    ConfigLoader loader = new ConfigLoader();
     Map<String, Raw> raw = new TreeMap<>();
     loader.collectFromFile(home.config(), raw);
     loader.collectFromEnvironment(environment, raw);

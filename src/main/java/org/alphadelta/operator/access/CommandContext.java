@@ -5,14 +5,10 @@ import java.util.function.Supplier;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
-import org.alphadelta.node.config.Setting;
 
 /** The facts about the operator and the running build that a subsystem needs to serve a command. */
 public interface CommandContext {
   OperatorShell shell();
-
-  /** Returns the configuration keys that only this build has. */
-  List<Setting<?>> settings();
 
   /** Returns the codecs of all journal events. This loads every event's class. */
   EventCodecs codecs();

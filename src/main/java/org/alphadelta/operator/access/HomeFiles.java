@@ -73,7 +73,7 @@ public final class HomeFiles {
    */
   public static void requireAbsentOrEmpty(Path root) {
     requireAccess(root);
-    HomeVolumes.find(new HomeLayout(root)).requirePresent();
+    HomeVolumes.requireLinksOf(root);
     if (!FileStatus.exists(root)) {
       return;
     }
@@ -110,7 +110,7 @@ public final class HomeFiles {
    */
   public static NodeConfig loadConfig(
       HomeLayout home, Map<String, String> options, CommandContext context) throws ConfigException {
-    return ConfigLoader.load(home, options, context.shell().environment(), context.settings());
+    return ConfigLoader.load(home, options, context.shell().environment());
   }
 
   /**

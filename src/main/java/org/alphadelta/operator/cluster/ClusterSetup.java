@@ -353,8 +353,7 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
 
   private NodeConfig loadWith(HomeLayout created, Map<String, String> values)
       throws ConfigException {
-    return new NodeConfig(
-        created, ConfigLoader.load(config.home(), values, Map.of(), context.settings()).settings());
+    return new NodeConfig(created, ConfigLoader.load(config.home(), values, Map.of()).settings());
   }
 
   private void writeHome(NodeConfig added, KeyPair nodeKey, Pins pins, Map<String, String> values)

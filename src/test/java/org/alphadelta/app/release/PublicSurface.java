@@ -78,8 +78,7 @@ final class PublicSurface {
         Main.context(new Shell(out, out, Map.of(), Optional.empty(), new SecureRandom()));
     PublicSurface surface = new PublicSurface();
     surface.addCommand(ToolboxMain.commands(context));
-    Stream.concat(ConfigKeys.ALL.stream(), context.settings().stream())
-        .forEach(setting -> surface.add("setting", "", setting.key()));
+    ConfigKeys.ALL.stream().forEach(setting -> surface.add("setting", "", setting.key()));
     ApiSchemas.documents().forEach(surface::addPort);
     SampleMetrics.labelsByName().forEach(surface::addMetric);
     surface.addDeclaredNames();

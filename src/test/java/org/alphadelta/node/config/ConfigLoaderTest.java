@@ -79,7 +79,7 @@ class ConfigLoaderTest {
     Map<String, String> environment =
         Map.of("ADN_REST_PORT", "2001", "ADN_P2P_PORT", "2002", "ADN_P2P_PEERS", "a:1, b:2");
 
-    NodeConfig config = ConfigLoader.load(home, options, environment, List.of());
+    NodeConfig config = ConfigLoader.load(home, options, environment);
 
     assertThat(config.rest().port()).isEqualTo(3001);
     assertThat(config.p2p().port()).isEqualTo(2002);
@@ -227,8 +227,7 @@ class ConfigLoaderTest {
                 "ADN_SIGNER_PIN",
                 "1234",
                 "HOME",
-                "/"),
-            List.of());
+                "/"));
 
     assertThat(config.network()).isEqualTo(NetworkId.TESTNET);
   }
@@ -253,7 +252,7 @@ class ConfigLoaderTest {
   void ignoresWhatKubernetesAndDockerInject(String name, String value) throws Exception {
     write("adn.network = testnet");
 
-    NodeConfig config = ConfigLoader.load(home, Map.of(), Map.of(name, value), List.of());
+    NodeConfig config = ConfigLoader.load(home, Map.of(), Map.of(name, value));
 
     assertThat(config.p2p().port()).isEqualTo(4130);
   }
@@ -266,7 +265,7 @@ class ConfigLoaderTest {
     assertThatThrownBy(
             () -> {
               write("adn.network = testnet");
-              ConfigLoader.load(home, Map.of(), environment, List.of());
+              ConfigLoader.load(home, Map.of(), environment);
             })
         .isInstanceOfSatisfying(
             ConfigException.class,
@@ -285,26 +284,9 @@ class ConfigLoaderTest {
     ConfigException thrown =
         catchThrowableOfType(
             ConfigException.class,
-            () ->
-                ConfigLoader.load(
-                    new HomeLayout(directory.resolve("no")), Map.of(), Map.of(), List.of()));
+            () -> ConfigLoader.load(new HomeLayout(directory.resolve("no")), Map.of(), Map.of()));
 
     assertThat(thrown.lines().get(0)).contains("no readable file").contains("adn init");
-  }
-
-  @Test
-  void aBuildsOwnKeysAreKnownOnlyWhenItRegistersThem() throws Exception {
-    Setting<Integer> extra =
-        Setting.of("adn.extra.depth", "3", ValueFormat.integer(1, 9), "How deep.");
-    String text = "adn.network = testnet\nadn.extra.depth = 5";
-    write(text);
-
-    NodeConfig config = ConfigLoader.load(home, Map.of(), Map.of(), List.of(extra));
-
-    assertThat(config.settings().get(extra)).isEqualTo(5);
-    assertThat(mistakes(text, Map.of(), Map.of()))
-        .hasSize(1)
-        .allMatch(l -> l.startsWith("adn.extra.depth: found an unknown key"));
   }
 
   @ParameterizedTest
@@ -355,7 +337,7 @@ class ConfigLoaderTest {
 
   private NodeConfig load(String text) throws Exception {
     write(text);
-    return ConfigLoader.load(home, Map.of(), Map.of(), List.of());
+    return ConfigLoader.load(home, Map.of(), Map.of());
   }
 
   private List<String> mistakes(
@@ -363,7 +345,7 @@ class ConfigLoaderTest {
     write(text);
     ConfigException thrown =
         catchThrowableOfType(
-            ConfigException.class, () -> ConfigLoader.load(home, options, environment, List.of()));
+            ConfigException.class, () -> ConfigLoader.load(home, options, environment));
     assertThat(thrown).isNotNull();
     return thrown.lines();
   }
@@ -377,7 +359,7 @@ class ConfigLoaderTest {
     HomeLayout pod = new HomeLayout(Path.of("/var/lib/adn"));
     String text = "adn.network = devnet\nadn.keys.node-key-file = keys/adn-1.key";
 
-    assertThat(ConfigLoader.loadFromText(pod, text, List.of()).nodeKeyFile())
+    assertThat(ConfigLoader.loadFromText(pod, text).nodeKeyFile())
         .isEqualTo(pod.keys().resolve("adn-1.key"));
   }
 }

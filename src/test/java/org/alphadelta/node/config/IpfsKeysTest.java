@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class IpfsKeysTest {
   private static Settings settings(String line) throws ConfigException {
-    return ConfigLoader.loadFromText(
-            new HomeLayout(Path.of("h")), "adn.network = devnet\n" + line, List.of())
+    return ConfigLoader.loadFromText(new HomeLayout(Path.of("h")), "adn.network = devnet\n" + line)
         .settings();
   }
 

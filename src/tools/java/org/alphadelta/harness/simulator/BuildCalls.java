@@ -40,11 +40,6 @@ public final class BuildCalls {
   }
 
   @Replaces(Upgrades.class)
-  public static List<?> settings() {
-    return unlessMainnet(Upgrades.settings(), List.of());
-  }
-
-  @Replaces(Upgrades.class)
   public static List<?> codecs() {
     return unlessMainnet(Upgrades.codecs(), List.of());
   }

@@ -393,7 +393,6 @@ class ChainSwapTest {
         new CliContext(
             typed.shell(),
             new BuildInfo(BuildInfo.Kind.NETWORK_UPGRADES, "1.2.3", List.of()),
-            List.of(UpgradeCommand.FREE_SPACE),
             () ->
                 new CliContext.JournalTypes(
                     CODECS, List.of(() -> new SuccessionCheck(Ed25519.verifier())), List.of()),

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.Records;
+import org.alphadelta.TestVolumes;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -72,6 +73,23 @@ class PreflightTest {
     assertThat(new Preflight(environment, 1, true).runMachineChecks())
         .extracting(Check::answer)
         .containsOnly(Answer.OK);
+  }
+
+  @Test
+  void onlyTheVolumesOfTheNewChainsNeedRoom() throws Exception {
+    TestVolumes volumes = new TestVolumes();
+    try {
+      volumes.mount(environment.home().signing(), "size=1m");
+      assertThat(new Preflight(environment, 2, true).runMachineChecks())
+          .extracting(Check::answer)
+          .containsOnly(Answer.OK);
+
+      volumes.mount(environment.home().chains(), "size=1m");
+      assertThat(answer(new Preflight(environment, 2, true).runMachineChecks(), "disk of chains"))
+          .isEqualTo(Answer.FAILS);
+    } finally {
+      volumes.close();
+    }
   }
 
   @Test

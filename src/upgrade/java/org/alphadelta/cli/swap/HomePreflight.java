@@ -15,6 +15,7 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.node.api.json.RivalJson;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.config.NodeConfig;
@@ -64,7 +65,7 @@ public final class HomePreflight {
             .map(node -> new NodeChecks(node, InstantSource.system()));
     preflight =
         new Preflight(
-            environment, config.settings().get(UpgradeCommand.FREE_SPACE), running.isPresent());
+            environment, config.settings().get(ConfigKeys.UPGRADE_FREE_SPACE), running.isPresent());
   }
 
   /** Implements {@link org.alphadelta.cli.VotePreflight}, so it takes the node's word on clocks. */

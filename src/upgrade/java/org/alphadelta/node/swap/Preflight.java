@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -24,7 +25,6 @@ import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
-import org.alphadelta.storage.disk.HomeVolumes;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
@@ -33,7 +33,7 @@ import org.alphadelta.storage.genesis.ParameterStore;
 /**
  * Checks whether this machine could carry out an upgrade now. It leaves no files behind.
  *
- * @param freeSpaceMib the free disk space that the operator requires on each volume, in MiB
+ * @param freeSpaceMib the free disk space that the operator requires for the new chains, in MiB
  * @param isRunning whether the node runs
  */
 public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean isRunning) {
@@ -43,15 +43,32 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
     List<Check> checks = new ArrayList<>();
     HomeLayout home = environment.home();
     checks.add(checkWritable(home));
-    for (Path volume : HomeVolumes.find(home).oneFolderPerVolume()) {
+    for (Path volume : findVolumesOfNewChains(home)) {
       long free = Volumes.freeBytes(volume) / MIB;
       checks.add(
           new Check(
-              volume.equals(home.root()) ? "disk" : "disk of " + home.root().relativize(volume),
+              volume.equals(home.root())
+                  ? "disk"
+                  : "disk of " + home.root().toAbsolutePath().relativize(volume),
               free >= freeSpaceMib ? Answer.OK : Answer.FAILS,
               "found " + free + " MiB free, expected at least " + freeSpaceMib));
     }
     return checks;
+  }
+
+  /**
+   * The other folders, such as {@code signing/}, grow by kilobytes, and may be on a small volume.
+   */
+  private static List<Path> findVolumesOfNewChains(HomeLayout home) {
+    return Stream.of(home.chains(), home.state())
+        .map(Volumes::nearestExisting)
+        .map(
+            folder ->
+                Volumes.volumeId(folder).equals(Volumes.volumeId(home.root()))
+                    ? home.root()
+                    : folder)
+        .distinct()
+        .toList();
   }
 
   /** After an upgrade to mainnet the old chains move to the archive, which may need a copy. */
