@@ -55,17 +55,16 @@ final class JoinCommand extends AdnCommand {
     ClusterHost host = home.requireHost(context());
     EtcdSetup.Member own = member.choose(host);
     List<String> voters;
-    try (EtcdJoin join = new EtcdJoin(host, own, out)) {
-      progress().showActivity("Joining etcd");
-      voters =
-          join.join(
-              waitSeconds,
-              warning -> {
-                progress().erase();
-                confirmation.warnAndConfirm(shell(), warning);
-                progress().showActivity("Joining etcd");
-              });
-    }
+    EtcdJoin join = new EtcdJoin(host, own, out);
+    progress().showActivity("Joining etcd");
+    voters =
+        join.join(
+            waitSeconds,
+            warning -> {
+              progress().erase();
+              confirmation.warnAndConfirm(shell(), warning);
+              progress().showActivity("Joining etcd");
+            });
     List<String> lines = new ArrayList<>();
     lines.add("This member works. etcd has " + String.join(", ", voters) + ".");
     out.ifPresent(

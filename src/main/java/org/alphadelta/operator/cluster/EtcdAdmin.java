@@ -17,7 +17,7 @@ import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
 
 /** The calls with which commands look after etcd. Each goes to one member. */
-public final class EtcdAdmin implements AutoCloseable {
+public final class EtcdAdmin {
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(60);
 
@@ -63,7 +63,8 @@ public final class EtcdAdmin implements AutoCloseable {
   /** Drops all old values, shrinks the file of each member that works, and allows writes again. */
   public static Freed freeSpace(SignerHome signer) {
     StateSharing sharing = new StateSharing(signer);
-    try (EtcdAdmin admin = new EtcdAdmin(sharing.etcdAccess())) {
+    EtcdAdmin admin = new EtcdAdmin(sharing.etcdAccess());
+    try {
       MemberList list = admin.requireList(sharing.inspectEtcd(), sharing);
       List<MemberList.Member> working = admin.requireWorking(list);
       long before = admin.readLargestSize(working);
@@ -190,10 +191,5 @@ public final class EtcdAdmin implements AutoCloseable {
     return new OperatorError(
         ExitCode.NOT_READY,
         "A call to etcd has failed. It is safe to repeat the command. " + failure.getMessage());
-  }
-
-  @Override
-  public void close() {
-    client.close();
   }
 }

@@ -178,17 +178,16 @@ public record EtcdFounding(ClusterHost host, Member member) {
   private void awaitStart(Process etcd, EtcdAccess access, Path log)
       throws IOException, InterruptedException {
     Deadline deadline = new Deadline(START_SECONDS);
-    try (EtcdAdmin admin = new EtcdAdmin(access)) {
-      while (!admin.answersRead(member.endpoint())) {
-        if (!etcd.isAlive()) {
-          throw new OperatorError(
-              ExitCode.NOT_READY,
-              "etcd did not start. It needs version 3.4 or newer on the PATH, as from Debian's etcd-server. Its last line was: "
-                  + Iterables.getLast(Files.readAllLines(log), ""));
-        }
-        if (!deadline.awaitNextPoll()) {
-          throw deadline.timeoutError("etcd at " + member.address(), "See " + log + ".");
-        }
+    EtcdAdmin admin = new EtcdAdmin(access);
+    while (!admin.answersRead(member.endpoint())) {
+      if (!etcd.isAlive()) {
+        throw new OperatorError(
+            ExitCode.NOT_READY,
+            "etcd did not start. It needs version 3.4 or newer on the PATH, as from Debian's etcd-server. Its last line was: "
+                + Iterables.getLast(Files.readAllLines(log), ""));
+      }
+      if (!deadline.awaitNextPoll()) {
+        throw deadline.timeoutError("etcd at " + member.address(), "See " + log + ".");
       }
     }
   }

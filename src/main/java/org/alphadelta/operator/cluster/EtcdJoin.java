@@ -26,7 +26,7 @@ import org.alphadelta.signer.store.StateSharing;
  * <p>Each step follows from etcd's list and the member's folder, so a repeated call continues an
  * interrupted one. Not thread-safe.
  */
-public final class EtcdJoin implements AutoCloseable {
+public final class EtcdJoin {
   public static final int FULL_SIZE = 3;
 
   /** etcd refuses a change until all voters have been connected for five seconds. */
@@ -249,10 +249,5 @@ public final class EtcdJoin implements AutoCloseable {
       }
       throw failure;
     }
-  }
-
-  @Override
-  public void close() {
-    admin.close();
   }
 }

@@ -1,5 +1,8 @@
 package org.alphadelta.signer.etcd;
 
+import static java.net.HttpURLConnection.HTTP_OK;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,12 +11,17 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.core.crypto.PemTls;
@@ -23,17 +31,20 @@ import org.alphadelta.signer.etcd.Register.Unavailable;
  * Calls one member at a time, through the JSON form of the API of etcd 3.4 or newer. Thread-safe.
  * Every failure is an {@link Unavailable} that names the member's address.
  */
-public final class EtcdClient implements AutoCloseable {
+public final class EtcdClient {
+  private static final int MAX_ANSWER_BYTES = 32 << 20;
   private static final int MAX_TEXT_LENGTH = 300;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final EtcdConnections connections;
+  /** The JDK reuses a connection only for the factory that has made it. */
+  private final Optional<SSLSocketFactory> sockets;
+
   private final Optional<Expiry> expiry;
 
   /** Sends nothing yet. Fails with exit code 2 if a file of the client is unusable. */
   public EtcdClient(EtcdAccess access) {
     Optional<PemTls> tls = access.loadTls();
-    this.connections = new EtcdConnections(tls.map(PemTls::context));
+    this.sockets = tls.map(loaded -> loaded.context().getSocketFactory());
     this.expiry = tls.map(loaded -> new Expiry("signer's certificate for etcd", loaded.expiry()));
   }
 
@@ -48,7 +59,7 @@ public final class EtcdClient implements AutoCloseable {
 
   /** Posts a request to a path such as {@code /v3/kv/txn}, and returns the answer. */
   public JsonNode call(URI endpoint, String path, ObjectNode body, Duration timeout) {
-    String answer = fetch(endpoint, "POST", path, body.toString(), timeout);
+    String answer = fetch(endpoint, path, Optional.of(body), timeout);
     try {
       return JSON.readTree(answer);
     } catch (IOException malformed) {
@@ -90,7 +101,7 @@ public final class EtcdClient implements AutoCloseable {
 
   /** Returns a member's gauges by name. One that it lacks is 0. */
   ToLongFunction<String> readGauges(URI endpoint, Duration timeout) {
-    String metrics = fetch(endpoint, "GET", "/metrics", "", timeout);
+    String metrics = fetch(endpoint, "/metrics", Optional.empty(), timeout);
     return name ->
         metrics
             .lines()
@@ -101,14 +112,32 @@ public final class EtcdClient implements AutoCloseable {
             .longValue();
   }
 
-  private String fetch(URI endpoint, String method, String path, String body, Duration timeout) {
+  /**
+   * Every signature waits for this call. {@code HttpClient} would pass it through three threads,
+   * and look the name up even for an open connection.
+   */
+  private String fetch(URI endpoint, String path, Optional<ObjectNode> body, Duration timeout) {
     try {
-      EtcdConnection.Response response =
-          connections.exchange(endpoint, method, path, body, timeout);
-      if (response.status() != 200) {
-        throw new IOException("status " + response.status() + ", " + response.body().strip());
+      var http = (HttpURLConnection) endpoint.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
+      if (http instanceof HttpsURLConnection secure) {
+        secure.setSSLSocketFactory(sockets.orElseThrow());
       }
-      return response.body();
+      http.setInstanceFollowRedirects(false);
+      http.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
+      http.setReadTimeout(Math.toIntExact(timeout.toMillis()));
+      if (body.isPresent()) {
+        http.setDoOutput(true);
+        http.setRequestProperty("Content-Type", "application/json");
+        JSON.writeValue(http.getOutputStream(), body.get());
+      }
+      int status = http.getResponseCode();
+      try (InputStream in = status == HTTP_OK ? http.getInputStream() : http.getErrorStream()) {
+        String answer = in == null ? "" : new String(in.readNBytes(MAX_ANSWER_BYTES), UTF_8);
+        if (status != HTTP_OK) {
+          throw new IOException("status " + status + ", " + answer.strip());
+        }
+        return answer;
+      }
     } catch (IOException | RuntimeException failure) {
       throw describeFailure(endpoint, failure);
     }
@@ -119,10 +148,5 @@ public final class EtcdClient implements AutoCloseable {
     return new Unavailable(
         endpoint + ": " + shorten(why),
         why.contains("database space exceeded") ? Unavailable.Kind.FULL : Unavailable.Kind.AWAY);
-  }
-
-  @Override
-  public void close() {
-    connections.close();
   }
 }

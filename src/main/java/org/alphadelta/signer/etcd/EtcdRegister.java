@@ -238,6 +238,5 @@ public final class EtcdRegister implements Register {
   @Override
   public void close() {
     threads.shutdownNow();
-    client.close();
   }
 }

@@ -339,7 +339,10 @@ public final class SharedStateStore implements StateStore {
     }
     long own = floor.orElseThrow().incarnation();
     Function<Map<String, Bytes>, Optional<Snapshot>> findLater =
-        stored -> values.decode(stored, Optional.empty()).filter(all -> all.isComplete() && all.incarnation() > own);
+        stored ->
+            values
+                .decode(stored, Optional.empty())
+                .filter(all -> all.isComplete() && all.incarnation() > own);
     Snapshot later;
     try {
       later =

@@ -147,9 +147,8 @@ final class EtcdHosts implements AutoCloseable {
   }
 
   JsonNode call(String host, String path, ObjectNode request) {
-    try (EtcdClient client = connect(host)) {
-      return client.call(endpoint(host), "/v3/" + path, request, CALL_TIMEOUT);
-    }
+    EtcdClient client = connect(host);
+    return client.call(endpoint(host), "/v3/" + path, request, CALL_TIMEOUT);
   }
 
   /** Returns whether etcd has taken a write through the host's member. */
@@ -166,9 +165,8 @@ final class EtcdHosts implements AutoCloseable {
   }
 
   MemberList list(String host) {
-    try (EtcdClient client = connect(host)) {
-      return client.listMembers(endpoint(host), CALL_TIMEOUT);
-    }
+    EtcdClient client = connect(host);
+    return client.listMembers(endpoint(host), CALL_TIMEOUT);
   }
 
   void awaitWorking(String host) {

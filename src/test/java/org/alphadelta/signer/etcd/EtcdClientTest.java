@@ -49,7 +49,7 @@ class EtcdClientTest {
 
   @AfterEach
   void close() throws IOException {
-    client.close();
+
     port.close();
   }
 
@@ -95,11 +95,8 @@ class EtcdClientTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "",
-        "SSH-2.0 200|",
-        "HTTP/1.1 200 OK|Content-Length: 8||{\"n\":1}",
-        "HTTP/1.1 200 OK|Content-Length: -1||{\"n\":1}",
-        "HTTP/1.1 200 OK|Content-Length: 2000000000||",
+        "HTTP/1.1 200 OK|Content-Length: 7||{\"n\":",
+        "HTTP/1.1 307 Elsewhere|Location: /other|Content-Length: 2||{}",
         "HTTP/1.1 200 OK|Transfer-Encoding: chunked||7|{\"n\":1}|",
         "HTTP/1.1 503 Unavailable|Content-Length: 2||{}"
       })

@@ -93,8 +93,8 @@ class EtcdMemoryIT {
       SignerHome home = SharedHomes.create(directory, "s1");
       SharedHomes.initialize(home, EtcdRegister.connect(access));
 
-      try (var store = new SharedStateStore(EtcdRegister.connect(access), home, Optional.empty());
-          var client = new EtcdClient(access)) {
+      try (var store = new SharedStateStore(EtcdRegister.connect(access), home, Optional.empty())) {
+        var client = new EtcdClient(access);
         for (int minute = 1; minute <= MINUTES; minute++) {
           voteForAMinute(store, client, access.endpoints().getFirst(), minute);
           if (minute == 60 || minute == MINUTES) {
