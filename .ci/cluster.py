@@ -40,7 +40,6 @@ EXIT_HANDED_OVER = 20
 PART_TARGET_SECONDS = 0.5
 HOST_TARGET_SECONDS = 3.0
 FIRST_BLOCKS = 35
-WARM_UP_SECONDS = 25
 # Machine N is mN, its member of etcd eN, and its remote signer sN. The other validator is v.
 ADDRESSES = {"v": "10.77.0.100", **{f"{kind}{n}": f"10.77.0.{10 * i + n}" for i, kind in enumerate("mes") for n in HOSTS}}
 
@@ -418,7 +417,7 @@ def repeat_for(seconds: float, step: Callable[[], float]) -> list[float]:
     return results
 
 
-def measure_latencies(cluster: Cluster) -> dict[str, float]:
+def measure_latencies(cluster: Cluster, warm_up_seconds: float) -> dict[str, float]:
     """One transfer is outstanding, and each gets a block at once."""
     from power_cuts import PAYER
 
@@ -426,7 +425,7 @@ def measure_latencies(cluster: Cluster) -> dict[str, float]:
     cluster.form()
     with timing_transfers(cluster.net) as transfer:
         first = sum(transfer() for _ in range(FIRST_BLOCKS))
-        repeat_for(WARM_UP_SECONDS, transfer)
+        repeat_for(warm_up_seconds, transfer)
         warm = statistics.median(repeat_for(6, transfer))
         # Each machine is frozen in turn. So the one that goes first is among them, and is then among the two that are killed.
         frozen, killed = [], []
@@ -439,7 +438,7 @@ def measure_latencies(cluster: Cluster) -> dict[str, float]:
             killed += repeat_for(0.5, transfer)
     return {
         f"the first {FIRST_BLOCKS} blocks, ms": first,
-        "warm latency, ms": warm,
+        "latency after the warm-up, ms": warm,
         "a frozen machine adds, ms": max(frozen) - warm,
         "a killed machine adds, ms": max(killed) - warm,
     }
@@ -457,10 +456,11 @@ def measure_log_entries(cluster: Cluster) -> dict[str, float]:
     return {"etcd's log entries for each signature": (after["raftIndex"] - before["raftIndex"]) / signatures}
 
 
-def compare_speed(folder: Path, baseline: Path, repeats: int) -> int:
+def compare_speed(folder: Path, baseline: Path, repeats: int, warm_up_seconds: float) -> int:
     """Each run has a new cluster. Both checkouts need a current AOT cache, which `adn bench train` writes."""
     figures: dict[str, dict[Path, list[float]]] = {}
-    for measure, checkout in itertools.product([measure_log_entries, *repeats * [measure_latencies]], [baseline, ROOT]):
+    measures = [measure_log_entries, *repeats * [lambda cluster: measure_latencies(cluster, warm_up_seconds)]]
+    for measure, checkout in itertools.product(measures, [baseline, ROOT]):
         with Network(Path(tempfile.mkdtemp(dir=folder)), checkout) as net:
             for name, value in measure(Cluster(net, False)).items():
                 say(f"{checkout}: {name}: {value:.2f}")
@@ -600,6 +600,7 @@ def main() -> int:
     parser.add_argument("--remote", action="store_true", help="use three remote signers in place of built-in ones (not for operations)")
     parser.add_argument("--repeats", type=int, default=3, help="how often to measure each fault or latency")
     parser.add_argument("--baseline", type=Path, help="for speed: a checkout of the release to compare with")
+    parser.add_argument("--warm-up", type=float, default=120, help="for speed: the seconds of load before the latency is measured")
     parser.add_argument("--minutes", type=float, default=60, help="the length of a soak")
     parser.add_argument("--seed", type=int, help="chooses the faults of a soak (default: a new seed)")
     given = parser.parse_args()
@@ -613,7 +614,7 @@ def main() -> int:
     folder = Path(tempfile.mkdtemp(prefix="cluster-", dir=ROOT / "target"))
     say(f"homes and logs are in {folder}")
     if given.job == "speed":
-        return compare_speed(folder, given.baseline.resolve(), given.repeats)
+        return compare_speed(folder, given.baseline.resolve(), given.repeats, given.warm_up)
     with Network(folder) as net:
         cluster = Cluster(net, given.remote)
         if given.job == "operations":
