@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.AdnCommand;
+import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyFileException;
@@ -59,6 +60,8 @@ public final class SignerAdd extends AdnCommand {
           "Like --member, for an etcd that runs already. Give the folder that 'adn cluster etcd' has written.")
   private Optional<Path> etcd = Optional.empty();
 
+  @Mixin private final ConfirmOption confirmation = new ConfirmOption();
+
   @Override
   protected int run() throws IOException, KeyFileException, InterruptedException {
     SignerHome home = directory.requireHome();
@@ -67,6 +70,14 @@ public final class SignerAdd extends AdnCommand {
     String own = home.readSettings().sharedAs().orElse(FIRST_NAME);
     if (ClusterSetup.requireName(name).equals(own)) {
       throw OperatorError.usage("This signer has the name " + own + ". Choose another.");
+    }
+    if (home.isShared() && home.readState().lists(name)) {
+      String warning = "This replaces signer " + name + ", which then signs nothing.";
+      if (shell().terminal().isPresent()) {
+        confirmation.warnAndConfirm(shell(), warning);
+      } else {
+        printNote("note: " + warning);
+      }
     }
     List<String> lines =
         new ArrayList<>(List.of("created " + out + ", the directory of signer " + name));

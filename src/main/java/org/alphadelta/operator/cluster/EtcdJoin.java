@@ -189,7 +189,7 @@ public final class EtcdJoin {
     String advice =
         elsewhere.isPresent()
             ? "Copy " + folder.root() + " to its host, and run 'etcd --config-file etcd.yml' in it."
-            : "If it does not run yet, start it: " + host.formatStartCommand();
+            : "Stop its old process, if one runs, and start it: " + host.formatStartCommand();
     Deadline deadline = new Deadline(waitSeconds);
     Deadline quiet = new Deadline(elsewhere.isPresent() ? 0 : QUIET_SECONDS);
     boolean hasAdvised = false;
