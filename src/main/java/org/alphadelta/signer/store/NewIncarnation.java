@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainId;
@@ -36,8 +36,7 @@ final class NewIncarnation implements StateStore {
   private final HomeLock directoryLock;
 
   /** The etcd that has answered first, and so becomes the validator's. */
-  private final AtomicReference<Optional<MemberList>> etcd =
-      new AtomicReference<>(Optional.empty());
+  private final CompletableFuture<MemberList> etcd = new CompletableFuture<>();
 
   private Map<String, Bytes> stored;
   private final Optional<Snapshot> shared;
@@ -79,10 +78,7 @@ final class NewIncarnation implements StateStore {
 
   private Register.Admission admitFirst(Register.Admission admission) {
     return (list, answer) ->
-        admission.admits(list, answer)
-            && etcd.updateAndGet(first -> first.or(() -> Optional.of(list)))
-                .orElseThrow()
-                .admits(list);
+        admission.admits(list, answer) && (etcd.complete(list) || etcd.join().admits(list));
   }
 
   /** A new etcd can have the ids of the old one, so nothing here rules this out. */
@@ -159,8 +155,7 @@ final class NewIncarnation implements StateStore {
             .flatMap(Optional::stream)
             .map(Snapshot::roster)
             .toList();
-    Roster roster =
-        Roster.recover(etcd.get().orElseThrow(), earlier).with(self).withoutUnlisted(validator);
+    Roster roster = Roster.recover(etcd.resultNow(), earlier).with(self).withoutUnlisted(validator);
     // The clock serves a directory that has lost its floor. If it is wrong, other signers refuse.
     long incarnation =
         Stream.concat(shared.stream(), found.stream())
