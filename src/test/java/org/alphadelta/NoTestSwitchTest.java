@@ -32,10 +32,13 @@ import picocli.CommandLine.Command;
 class NoTestSwitchTest {
   private static final Path PRODUCT = Path.of(property("adn.classes")).toAbsolutePath().normalize();
 
-  /** Akka, Jackson, Logback and picocli instantiate these classes, and commands, by reflection. */
+  /**
+   * The JDK and libraries such as picocli instantiate these classes, and commands, by reflection.
+   */
   private static final List<String> MADE_BY_REFLECTION =
       List.of(
           "ClusterTls",
+          "Provider",
           "Configurator",
           "Credits",
           "InBlocks",
@@ -57,6 +60,7 @@ class NoTestSwitchTest {
           "NativeEd25519",
           "NativeLibrary",
           "NoteFolders",
+          "NameCache",
           "ProcessText",
           "ProgressLine",
           "VersionCommand");

@@ -32,7 +32,7 @@ class NodeIsolationTest {
   /** Jetty, IPFS and the client of etcd run only on real processes. */
   private static final Pattern REAL_ONLY =
       Pattern.compile(
-          "/(ipfs|proto)/|/EtcdRegister|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
+          "/(ipfs|proto)/|/etcd/(EtcdRegister|Inspector)|/api/http/(ClientTimeShare|ClientConnection|SlotConnector)");
 
   /**
    * The JDK's sources of time, randomness, threads, sockets, file changes and hash order, as in a

@@ -134,7 +134,7 @@ class FileStateStoreTest extends StateStoreContract {
     Set<Boolean> outcomes = new HashSet<>();
     for (int step = 0; ; step++) {
       StateStore.Reads before = read(ALPHA, DELTA);
-      boolean flipped = !before.validator().stopped();
+      boolean flipped = !before.validator().keys().contains(MARK);
       long height = step + 2L;
       if (!watched.failsAt(
           step, () -> commit(before, flipped, at(ALPHA, height), at(DELTA, height)))) {
@@ -143,7 +143,7 @@ class FileStateStoreTest extends StateStoreContract {
       assertThatThrownBy(() -> commit(read(ALPHA))).isInstanceOf(DiskFailure.class);
       approveFromCommand();
       reopen();
-      boolean isWhole = store.readValidator().stopped() == flipped;
+      boolean isWhole = store.readValidator().keys().contains(MARK) == flipped;
       for (ChainId chain : List.of(ALPHA, DELTA)) {
         assertThat(store.readChain(chain))
             .isEqualTo(isWhole ? Optional.of(at(chain, height)) : before.chains().get(chain));

@@ -15,13 +15,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
+import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.guard.GuardState;
-import org.alphadelta.signer.serve.SignerStage;
 import org.alphadelta.signer.state.StateStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,6 +31,9 @@ import org.junit.jupiter.api.Test;
 /** The promises of every {@link StateStore}. */
 abstract class StateStoreContract {
   static final ChainId DELTA = SOURCE.id().chain(ChainKind.DELTA);
+
+  /** A change of the validator's state that may be taken back. */
+  static final PublicKey MARK = Actors.v(2);
 
   StateStore store;
 
@@ -66,7 +70,7 @@ abstract class StateStoreContract {
     return store.commit(reads, new StateStore.Writes(Optional.empty(), List.of(states)));
   }
 
-  boolean commit(StateStore.Reads reads, boolean hasSecondKey, GuardState... states) {
+  boolean commit(StateStore.Reads reads, boolean isMarked, GuardState... states) {
     return store.commit(
         reads,
         new StateStore.Writes(
@@ -75,9 +79,9 @@ abstract class StateStoreContract {
                     .validator()
                     .edit(
                         next -> {
-                          next.keys.clear();
-                          if (hasSecondKey) {
-                            next.keys.add(SignerStage.SECOND);
+                          next.keys.remove(MARK);
+                          if (isMarked) {
+                            next.keys.add(MARK);
                           }
                         })),
             List.of(states)));
@@ -99,7 +103,7 @@ abstract class StateStoreContract {
                     CERTIFICATE.activation(), CERTIFICATE.commit(), CERTIFICATE.stayers())));
     assertThat(commit(read(ALPHA, DELTA), true, split, at(DELTA, 2))).isTrue();
     reopen();
-    assertThat(store.readValidator().keys()).containsExactly(SignerStage.SECOND);
+    assertThat(store.readValidator().keys()).contains(MARK);
     assertThat(store.readChain(ALPHA)).contains(split);
     assertThat(store.readChain(DELTA)).contains(at(DELTA, 2));
   }
@@ -112,7 +116,7 @@ abstract class StateStoreContract {
       assertThat(commit(stale)).isFalse();
       assertThat(commit(stale, true, at(DELTA, 9))).isFalse();
     }
-    assertThat(store.readValidator().keys()).isEmpty();
+    assertThat(store.readValidator().keys()).doesNotContain(MARK);
     assertThat(store.readChain(DELTA)).isEmpty();
   }
 
@@ -135,7 +139,9 @@ abstract class StateStoreContract {
         boolean isOfChain = round % 2 == 0;
         Callable<Boolean> attempt =
             () ->
-                isOfChain ? commit(reads, next) : commit(reads, reads.validator().keys().isEmpty());
+                isOfChain
+                    ? commit(reads, next)
+                    : commit(reads, !reads.validator().keys().contains(MARK));
         assertThat(threads.invokeAll(Collections.nCopies(4, attempt)))
             .map(Future::resultNow)
             .containsOnlyOnce(true);
