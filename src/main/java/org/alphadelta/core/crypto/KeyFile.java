@@ -170,7 +170,7 @@ public final class KeyFile {
       SecretFile.requirePrivate(file);
       return Files.readString(file, StandardCharsets.ISO_8859_1);
     } catch (IOException e) {
-      throw KeyFileException.unreadable(file, e, "a readable, encrypted key file");
+      throw KeyFileException.unreadable(file, e, "an encrypted key file");
     }
   }
 
