@@ -40,6 +40,11 @@ public abstract class SubmittingCommand extends ProposalRequest {
     printNamedNotes(
         review.formatForPrompt(
             ProposalText.formatDraft(draft.terms(), source), validatorNames()::isOwn));
+    source
+        .forecast()
+        .formatEarliest(
+            draft.terms().activationHeight(), source.parameters().minBlockIntervalMillis())
+        .ifPresent(date -> printNote("note: under traffic, it can activate as early as " + date));
     return review;
   }
 

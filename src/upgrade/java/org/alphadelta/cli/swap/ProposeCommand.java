@@ -198,10 +198,6 @@ final class ProposeCommand extends SubmittingCommand {
       throws IOException, ConfigException, InterruptedException {
     ProposalTerms terms = buildTerms(source, target);
     source.requireValidTerms("the proposal", terms);
-    source
-        .forecast()
-        .formatEarliest(terms.activationHeight(), source.parameters().minBlockIntervalMillis())
-        .ifPresent(date -> printNote("note: under traffic, it can activate as early as " + date));
     UpgradeDraft draft = new UpgradeDraft(terms, target, folder);
     if (out.isEmpty()) {
       return reviewAndSubmit(draft, source);
