@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Directories;
+import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.operator.access.InputFile;
 import org.alphadelta.protocol.genesis.AccountsRoot;
@@ -247,9 +249,13 @@ class ForeignHomeTest extends RelaunchScene {
   @Test
   void aPrunedHomeWorksAndStillKnowsARival() throws IOException {
     chains.alphaTo(140);
-    store(chains, 140, 1, Retention.of(2, 2, 0));
-    try (LevelBlockStore alpha = open(SOURCE, ALPHA)) {
-      assertThat(alpha.header(3)).isEmpty();
+    Retention retention = Retention.of(2, 2, 0);
+    store(chains, 140, 1, retention);
+    // Pruning runs in the background, and the closing of the store may have ended it early.
+    try (LevelBlockStore alpha =
+        LevelBlockStore.open(home().blocks(SOURCE.id(), ALPHA), retention)) {
+      alpha.startMaintenance(() -> {});
+      assertThat(Waiting.until(Duration.ofMinutes(1), () -> alpha.header(3).isEmpty())).isTrue();
     }
     assertRelaunches(chains.alpha, chains.delta);
 
