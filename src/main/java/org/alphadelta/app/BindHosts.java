@@ -26,7 +26,7 @@ final class BindHosts {
     return widenOwnHost(config, config.settings().get(RemoteSignerKeys.HOST));
   }
 
-  /** Strangers may use this port. So a name that means a private network keeps it there. */
+  /** Untrusted peers use this port, so a name on a private network keeps it there. */
   static String forPeers(NodeConfig config) {
     String host = config.p2p().host();
     return isOwnHost(config, host) && isName(host) && resolvesToLoopback(host)

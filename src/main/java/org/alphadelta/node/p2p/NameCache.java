@@ -71,7 +71,7 @@ public final class NameCache implements InetAddressResolver {
     if (System.getProperty("jdk.net.hosts.file") == null) {
       Security.setProperty("networkaddress.cache.ttl", "0");
     } else {
-      // The JDK then uses no other resolver. A file neither hangs nor holds the names of strangers.
+      // The JDK then uses no other resolver. A file neither hangs nor holds gossiped names.
       Security.setProperty("networkaddress.cache.ttl", String.valueOf(FRESH.toSeconds()));
       Security.setProperty("networkaddress.cache.stale.ttl", String.valueOf(Integer.MAX_VALUE));
     }
