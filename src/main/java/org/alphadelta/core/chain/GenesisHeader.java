@@ -75,13 +75,14 @@ public record GenesisHeader(
 
   /**
    * Returns how many of the chain's first blocks come without the block interval (consensus rule
-   * 30). These are the Alpha blocks for which Delta waits in an upgrade. They accept no proposal,
-   * so they are part of no period of governance.
+   * 30). After an upgrade, these are Delta's first block, and the Alpha blocks for which it waits.
+   * They accept no proposal, so they are part of no period of governance.
    */
   public long initialBlocksWithoutInterval() {
-    return kind == ChainKind.ALPHA && predecessor.isPresent()
-        ? Math.min(deltaMinAlphaBlocks, MAX_QUICK_BLOCKS)
-        : 0;
+    if (predecessor.isEmpty()) {
+      return 0;
+    }
+    return kind == ChainKind.ALPHA ? Math.min(deltaMinAlphaBlocks, MAX_QUICK_BLOCKS) : 1;
   }
 
   /** Returns the genesis hash, which identifies the chain. */

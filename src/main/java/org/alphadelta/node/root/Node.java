@@ -301,7 +301,7 @@ public final class Node extends AbstractOnMessageBehavior<Node.Command> {
         launcher.onSnapshotSearchEnded();
       }
       case GenesisFetcher.HandedOver(Hash proposal) ->
-          MainnetHandoverExit.schedule(getContext(), setup, children.peers(), proposal);
+          MainnetHandoverExit.schedule(getContext(), setup, proposal);
       case GenesisFetcher.AttestedTwice twice -> board.onDoubleAttestations(twice.evidence());
 
       case GenesisFetcher.Contradicted contradicted ->

@@ -146,7 +146,7 @@ final class ValidatorRouter {
       case UpgradeProtocol.Foreseen foreseen -> board.setUpgradeObstacles(foreseen);
       case UpgradeProtocol.NoUpgrade none -> board.clearUpgrades();
       case UpgradeProtocol.HandOver over ->
-          MainnetHandoverExit.schedule(node, setup, children.peers(), over.proposal());
+          MainnetHandoverExit.schedule(node, setup, over.proposal());
     }
   }
 }

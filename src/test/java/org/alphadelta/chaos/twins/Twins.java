@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.chaos.behavior.SelfFilter;
@@ -117,7 +118,13 @@ final class Twins {
         new SingleHeightChecker(world.chain, world.committee, world.honest, proposers, world.cache);
     EngineConfig config =
         new EngineConfig(
-            world.chain, any -> Timeouts.STANDARD, proposers, 0, Timeouts.STANDARD, false);
+            world.chain,
+            any -> Timeouts.STANDARD,
+            proposers,
+            0,
+            Timeouts.STANDARD,
+            false,
+            Set.of());
     for (int i = 0; i < TwinSchedule.NODES; i++) {
       ValidatorKeys keys = ValidatorKeys.of(world.signers.get(i));
       var signer = new StageSigner(EngineStage.GENESIS, EngineStage.FOUNDERS, keys, state -> {});

@@ -173,7 +173,7 @@ class StandInsTest {
     assertThat(plan(10).realTarget().alpha().header().initialBlocksWithoutInterval()).isEqualTo(10);
     assertThat(plan(1_000).realTarget().alpha().header().initialBlocksWithoutInterval())
         .isEqualTo(100);
-    assertThat(plan(10).realTarget().delta().header().initialBlocksWithoutInterval()).isZero();
+    assertThat(plan(10).realTarget().delta().header().initialBlocksWithoutInterval()).isOne();
     assertThat(SOURCE.alpha().header().initialBlocksWithoutInterval()).isZero();
   }
 

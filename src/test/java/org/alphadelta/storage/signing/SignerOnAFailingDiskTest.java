@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.chaos.engine.FaultyDisk.Fault;
@@ -106,7 +107,13 @@ class SignerOnAFailingDiskTest {
       engine =
           new Engine(
               new EngineConfig(
-                  CHAIN, any -> Timeouts.STANDARD, Proposers.ROTATING, 0, Timeouts.STANDARD, false),
+                  CHAIN,
+                  any -> Timeouts.STANDARD,
+                  Proposers.ROTATING,
+                  0,
+                  Timeouts.STANDARD,
+                  false,
+                  Set.of()),
               guard.storageWith(log),
               Ed25519.verifier(),
               (value, body) -> Sha256.plain(body).equals(value),

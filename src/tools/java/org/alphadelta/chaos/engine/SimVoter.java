@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Transmission;
@@ -86,7 +87,8 @@ final class SimVoter {
                 Proposers.ROTATING,
                 0,
                 Timeouts.STANDARD,
-                false),
+                false,
+                Set.of()),
             new Engine.Storage(log, new Stub(state), Optional.of(signer)),
             world.cache,
             world.cache::isBodyOf,

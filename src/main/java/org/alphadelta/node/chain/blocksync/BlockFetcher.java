@@ -350,6 +350,7 @@ public final class BlockFetcher extends AbstractOnMessageBehavior<BlockFetcher.C
   private void reportLag() {
     ChainLag now = new ChainLag(sync.lagBlocks(head), sync.countPeersLackingNextBlock(head));
     lag.set(now.blocks());
+    heights.recordPeersBehind(head.chain(), sync.hasPeerBelow(head.height()));
     if (!now.equals(reportedLag)) {
       reportedLag = now;
       ledger.tell(new ChainLedger.Reported(head.kind(), now));

@@ -37,6 +37,7 @@ public final class MemberHeights {
 
     private final Map<PublicKey, Long> announcedMillis = new HashMap<>();
     private long storedMillis;
+    private boolean hasPeersBehind;
 
     private boolean hasMember(ValidatorKeys validator) {
       return validator.keyIn(committee).isPresent();
@@ -91,6 +92,19 @@ public final class MemberHeights {
     chain.stored = height;
 
     chain.storedMillis = clock.millis();
+  }
+
+  /** Records whether a connected peer has not announced a chain's newest block yet. */
+  public synchronized void recordPeersBehind(ChainId id, boolean hasPeersBehind) {
+    ChainHeights chain = chains.get(id);
+    if (chain != null) {
+      chain.hasPeersBehind = hasPeersBehind;
+    }
+  }
+
+  /** Returns whether a connected peer may still need a block of the newest chains. */
+  public synchronized boolean hasPeersBehind() {
+    return newestChains().values().stream().anyMatch(chain -> chain.hasPeersBehind);
   }
 
   /** Returns the monotonic time by which the blocks are tracked. */

@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -43,6 +46,7 @@ import org.alphadelta.protocol.consensus.signing.SignState;
 import org.alphadelta.protocol.consensus.signing.SignerChannel;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisPair;
+import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.ledger.ChainHead;
 import org.alphadelta.protocol.ledger.ChainOrigin;
 import org.alphadelta.protocol.ledger.StoredAlphaView;
@@ -55,6 +59,7 @@ import org.alphadelta.storage.chain.InheritedStores;
 import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.Underway;
+import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.signing.FileConsensusLog;
 import org.alphadelta.storage.signing.HomeStates;
 
@@ -323,7 +328,17 @@ record OpenChain(
           Proposers.ROTATING,
           genesis.header().initialBlocksWithoutInterval(),
           environment.settings().timeouts(),
-          environment.settings().hasSiblings());
+          environment.settings().hasSiblings(),
+          readStayers());
+    }
+
+    /** Returns the validators that have stayed behind in the upgrade that began these chains. */
+    private Set<PublicKey> readStayers() {
+      return new CertificateStore(environment.node().disk(), environment.node().home())
+          .readAll().stream()
+              .filter(one -> UpgradeCertificates.successor(one.terms()).equals(pair.id()))
+              .flatMap(one -> one.stayers().keys().stream())
+              .collect(Collectors.toUnmodifiableSet());
     }
 
     /** An observer's engine never uses the result. */

@@ -93,7 +93,7 @@ public final class Engine {
                     storage.signer().orElseThrow(),
                     config.hasSiblings()));
     MessageProofs proofs = new MessageProofs(config.chain(), verifier);
-    this.silent = new SilentMembers(proofs, config.hasSiblings());
+    this.silent = new SilentMembers(proofs, config);
     this.runner = new DriverRunner(config, storage, signer, silent);
     this.replay = new Replay(storage.log(), signer, runner, proofs);
     this.validator = new MessageValidator(runner, config, verifier, names, signer);

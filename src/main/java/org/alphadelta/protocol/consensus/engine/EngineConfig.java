@@ -1,6 +1,8 @@
 package org.alphadelta.protocol.consensus.engine;
 
+import java.util.Set;
 import java.util.function.Function;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.protocol.consensus.round.Proposers;
@@ -14,6 +16,7 @@ import org.alphadelta.protocol.consensus.round.Timeouts;
  * @param quickBlocks the number of first heights that have no block interval (consensus rule 30)
  * @param quickTimeouts the timeouts of those heights
  * @param hasSiblings whether other machines run this validator too (consensus rule 37)
+ * @param absent the members that are not expected at the first height (consensus rule 32)
  */
 public record EngineConfig(
     ChainId chain,
@@ -21,7 +24,8 @@ public record EngineConfig(
     Proposers proposers,
     long quickBlocks,
     Timeouts quickTimeouts,
-    boolean hasSiblings) {
+    boolean hasSiblings,
+    Set<PublicKey> absent) {
 
   boolean skipsBlockInterval(long height) {
     return height <= quickBlocks;

@@ -1,6 +1,7 @@
 package org.alphadelta.protocol.consensus.engine;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -60,6 +61,7 @@ final class SilentMembers {
 
   private final MessageProofs proofs;
   private final boolean hasSiblings;
+  private final Set<PublicKey> absent;
   private final SortedMap<PublicKey, Signs> members = new TreeMap<>();
   private Period current = new Period(0);
   private long startMillis;
@@ -67,8 +69,9 @@ final class SilentMembers {
   /** When this validator last gave a sign of life itself. */
   private Period spoke = current;
 
-  SilentMembers(MessageProofs proofs, boolean hasSiblings) {
-    this.hasSiblings = hasSiblings;
+  SilentMembers(MessageProofs proofs, EngineConfig config) {
+    this.hasSiblings = config.hasSiblings();
+    this.absent = config.absent();
     this.proofs = proofs;
   }
 
@@ -83,13 +86,15 @@ final class SilentMembers {
     members.keySet().removeIf(key -> !next.committee().contains(key));
     next.committee()
         .keys()
-        .forEach(key -> members.computeIfAbsent(key, k -> initialSignsOfLife(next)));
+        .forEach(key -> members.computeIfAbsent(key, k -> initialSignsOfLife(k, next)));
     current = new Period(next.height());
   }
 
-  private static Signs initialSignsOfLife(EngineInput.StartHeight first) {
-    Period before = new Period(first.height() - 1);
-    before.endMillis = first.nowMillis();
+  /** A member that has stayed on the chains before an upgrade is silent from the beginning. */
+  private Signs initialSignsOfLife(PublicKey member, EngineInput.StartHeight first) {
+    boolean isAbsent = first.height() == 1 && absent.contains(member);
+    Period before = new Period(first.height() - 1 - (isAbsent ? SILENT_HEIGHTS : 0));
+    before.endMillis = first.nowMillis() - (isAbsent ? SILENT_MILLIS : 0);
     return new Signs(before);
   }
 

@@ -184,6 +184,10 @@ public final class BlockSync<P> {
         .toList();
   }
 
+  public boolean hasPeerBelow(long height) {
+    return states.values().stream().anyMatch(peer -> peer.claim() < height);
+  }
+
   public void onHeightClaimed(P peer, long height) {
     if (height < lacks.getOrDefault(peer, 0L)) {
       lacks.remove(peer); // it is not ahead after all

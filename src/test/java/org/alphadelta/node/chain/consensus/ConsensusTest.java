@@ -108,7 +108,8 @@ class ConsensusTest extends ActorSystemTest {
                 Proposers.ROTATING,
                 0,
                 timeouts,
-                hasSiblings),
+                hasSiblings,
+                Set.of()),
             signer.storageWith(
                 FileConsensusLog.open(disk, layout.consensusLog(PAIR.id(), ChainKind.ALPHA))),
             TestChains.VERIFIER,

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -91,6 +92,8 @@ public final class EngineStage {
    * @param self this validator's index; an index out of range creates an observer with a non-member
    *     key
    */
+  private Set<PublicKey> absent = Set.of();
+
   public EngineStage(int validators, int self) {
     this(validators, self, Timeouts.STANDARD);
   }
@@ -123,13 +126,19 @@ public final class EngineStage {
             (h, r, c) -> c.keys().get(r % c.size()),
             quickBlocks,
             Timeouts.STANDARD,
-            hasSiblings);
+            hasSiblings,
+            absent);
     return new Engine(
         config,
         new Engine.Storage(new Log(), new State(), Optional.of(remote.orElse(own))),
         (key, message, signature) -> verified.add(key) && VERIFIER.verify(key, message, signature),
         (value, body) -> Sha256.plain(body).equals(value),
         Optional.of(held));
+  }
+
+  EngineStage withAbsent(int member) {
+    absent = Set.of(keys.get(member));
+    return restart();
   }
 
   EngineStage withSiblings() {

@@ -37,6 +37,18 @@ class SilentProposerTest {
   }
 
   @Test
+  void aProposerThatHasStayedBehindIsSkippedFromTheFirstHeightOn() {
+    stage = new EngineStage(4, 3, DELTA).withAbsent(0).ready();
+    assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(0L);
+    pass(1, 10);
+    assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(0L);
+
+    stage.hears(0, new ConsensusMessage.HeightQuery(height));
+    pass(1, 10);
+    assertThat(timers(TimeoutKind.PROPOSE)).containsExactly(FULL);
+  }
+
+  @Test
   void aSkippedRoundEndsOnlyThroughVotes() {
     pass(2, 1_000);
     assertThat(stage.elapses(TimeoutKind.PROPOSE, 0).votesSaid())
