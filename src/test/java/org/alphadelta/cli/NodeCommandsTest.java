@@ -184,10 +184,10 @@ class NodeCommandsTest {
 
   @Test
   void aVoteIsSentToTheNodeThatSigns() {
-    node.on("POST /v1/admin/votes", 202, recordedVote());
+    countVotes();
 
     Cli.Outcome voted = cli.run("proposal", "vote", ID, "no", "--home", home).exitsWith(0);
-    assertThat(voted.out().strip()).isEqualTo("transaction " + ID);
+    assertThat(voted.out().strip()).isEqualTo("transaction " + ID + " in block 7");
     assertThat(node.asked())
         .filteredOn(request -> request.startsWith("POST"))
         .containsExactly(
@@ -197,7 +197,7 @@ class NodeCommandsTest {
 
   @Test
   void aValidatorBehindSentriesIsToldWhereTheyDoNotFollow() throws IOException, ConfigException {
-    node.on("POST /v1/admin/votes", 202, recordedVote());
+    countVotes();
     Path config = home.resolve("config/adn.conf");
     Files.writeString(
         config,
@@ -217,7 +217,7 @@ class NodeCommandsTest {
 
   @Test
   void aYesThatCannotBeVerifiedIsNotSent() {
-    node.on("POST /v1/admin/votes", 202, recordedVote());
+    countVotes();
 
     assertThat(run("proposal vote ID yes --yes --home HOME").exitCode()).isNotZero();
     assertThat(node.asked()).noneMatch(request -> request.startsWith("POST"));
@@ -225,7 +225,7 @@ class NodeCommandsTest {
 
   @Test
   void aYesVoteNeedsConfirmation() {
-    node.on("POST /v1/admin/votes", 202, recordedVote());
+    countVotes();
 
     Cli.Outcome alone = run("proposal vote ID yes --force --home HOME").exitsWith(6);
     assertThat(alone.err()).contains("cannot be changed").contains("--yes");
@@ -255,7 +255,7 @@ class NodeCommandsTest {
     Hash id = Pairs.propose(chains, 1, Pairs.terms(source, target, 40));
     Proposal open = chains.alpha.state().governance().proposal(id).orElseThrow();
     serveGenesis(source);
-    node.on("POST /v1/admin/votes", 202, recordedVote())
+    countVotes()
         .on("GET /v1/proposals/" + ID, ProposalJson.of(open))
         .on(
             "GET /testnet/alpha/committee/latest?generation=0",
@@ -281,7 +281,7 @@ class NodeCommandsTest {
   void anAbbreviatedIdIsCompletedUnlessItIsAmbiguous() {
     String rival = "5f".repeat(4) + "00".repeat(28);
     serveUpgrades(ID, rival);
-    node.on("POST /v1/admin/votes", 202, recordedVote());
+    countVotes();
 
     refused(run("proposal vote 5f5f5f5f yes --yes --home HOME"), 2, rival);
     refused(run("proposal vote abcd yes --yes --home HOME"), 3, "unknown-proposal");
@@ -289,7 +289,11 @@ class NodeCommandsTest {
 
     assertThat(run("proposal vote 5F5F5F5F5F... yes --force --yes --home HOME").exitsWith(0).err())
         .contains(ID);
-    assertThat(node.asked().getLast()).contains(ID);
+    assertThat(node.asked())
+        .filteredOn(request -> request.startsWith("POST"))
+        .singleElement()
+        .asString()
+        .contains(ID);
   }
 
   @Test
@@ -474,14 +478,27 @@ class NodeCommandsTest {
             "GET /network/alpha/transaction/" + ID,
             TransactionStatusJson.dropped(Rejection.of(reason, "Why.")));
 
-    refused(run("proposal vote ID no --home HOME --wait"), exitCode, reason);
+    refused(run("proposal vote ID no --home HOME"), exitCode, reason);
   }
 
   @Test
   void aVoteThatTimesOutExitsWithFour() {
     node.on("POST /v1/admin/votes", 202, recordedVote());
 
-    refused(run("proposal vote ID no --home HOME --wait --timeout 0"), 4, ID);
+    refused(run("proposal vote ID no --home HOME --timeout 0"), 4, "may still count");
+  }
+
+  @Test
+  void aVoteThatNeedsApprovalEndsAtOnceUnlessToldToWait() {
+    node.on(
+        "POST /v1/admin/votes",
+        202,
+        "{\"voter\":\"%s\",\"waits_for\":\"its approval.\",\"needs_approval\":true}"
+            .formatted(address));
+
+    String vote = "proposal vote ID yes --force --yes --timeout 0 --home HOME";
+    assertThat(run(vote).exitsWith(0).out()).contains("its approval");
+    refused(run(vote + " --wait"), 4, "is final");
   }
 
   @ParameterizedTest
@@ -706,6 +723,18 @@ class NodeCommandsTest {
                         .replaceAll("^ID$", ID)
                         .replaceAll("^HOME$", home.toString()))
             .toArray());
+  }
+
+  /** Lets the node take a vote, and show it in a block. */
+  private StubServer countVotes() {
+    Address voter = Address.ofAnyNetwork(address).orElseThrow();
+    List<VoteJson> votes =
+        Stream.of(Ballot.values())
+            .map(ballot -> new BallotJson(voter, ballot, 7, Hash.ofHex(ID), 0))
+            .map(cast -> new VoteJson(cast, Optional.empty(), Optional.empty()))
+            .toList();
+    return node.on("POST /v1/admin/votes", 202, recordedVote())
+        .on("GET /v1/proposals/" + ID + "/votes", new VotesJson(Hash.ofHex(ID), 7, votes));
   }
 
   private String recordedVote() {

@@ -143,11 +143,17 @@ public record ProposedUpgrade(
 
   /**
    * Casts a validator's vote on the upgrade. First waits until the validator's node has rebuilt the
-   * proposed genesis blocks. A failed check of its machine does not stop the vote.
+   * proposed genesis blocks. A failed check of its machine does not stop the vote. It does not wait
+   * for a block.
    */
   public void vote(LiveMember member, String ballot) {
     awaitRebuild(member);
-    adn("proposal", "vote", id, ballot, "--home", member.home(), "--yes", "--force");
+    OperatorCommands.runForOutcome(
+            Terminal.words(
+                "proposal vote %s %s --yes --force --timeout 0s --home %s",
+                id, ballot, member.home()))
+        .asRecordedVote()
+        .orThrow();
   }
 
   public void awaitRebuild(LiveMember member) {

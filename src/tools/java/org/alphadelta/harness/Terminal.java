@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.Json;
@@ -67,6 +68,13 @@ public final class Terminal {
     /** Returns a sentence with the command and its last line of error. */
     public String complaint() {
       return "'" + abbreviate(line) + "' exited with code " + exitCode + ": " + lastLine();
+    }
+
+    /** Counts a vote as a success if the node has recorded it, though no block has yet. */
+    public Outcome asRecordedVote() {
+      boolean isRecorded =
+          exitCode == ExitCode.CANNOT_TELL && (err + out).contains("may still count");
+      return isRecorded ? new Outcome(line, ExitCode.DONE, out, err) : this;
     }
 
     public String lastLine() {

@@ -3,7 +3,6 @@ package org.alphadelta.cli.proposal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.alphadelta.cli.ConfirmOption;
@@ -13,30 +12,19 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.DropJson;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatus;
 import org.alphadelta.node.api.json.ChainApi.TransactionStatusJson;
-import org.alphadelta.node.api.json.GovernanceApi.BallotJson;
-import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
-import org.alphadelta.node.api.json.GovernanceApi.VoteJson;
-import org.alphadelta.node.api.json.GovernanceApi.VotesJson;
-import org.alphadelta.node.api.json.Json;
-import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
-import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HashPrefix;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.client.Deadline;
-import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.proposal.AccountCounts;
 import org.alphadelta.operator.proposal.ProposalLookup;
 import org.alphadelta.operator.proposal.ProvenProposal;
-import org.alphadelta.protocol.governance.Ballot;
-import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
 import picocli.CommandLine.Command;
 
@@ -145,7 +133,7 @@ public abstract class ProposalRequest extends GovernanceCommand {
         "It may still be included, so check before you send it again.");
   }
 
-  private static void throwIfDroppedOrAfterSplit(Hash id, TransactionStatusJson status) {
+  static void throwIfDroppedOrAfterSplit(Hash id, TransactionStatusJson status) {
     if (status.status() == TransactionStatus.AFTER_SPLIT) {
       throw OperatorError.no(
           "Transaction "
@@ -158,68 +146,6 @@ public abstract class ProposalRequest extends GovernanceCommand {
           DropReasons.isFinal(drop.reason()) ? ExitCode.NO : ExitCode.CANNOT_TELL,
           "Transaction " + id + " was " + InclusionOption.describeDrop(drop));
     }
-  }
-
-  /** Sends a vote on an upgrade, and prints what has become of it. */
-  final int sendAndPrintVote(NodeHttpClient admin, Hash proposal, Ballot ballot)
-      throws IOException, ConfigException, InterruptedException {
-    RecordedVoteJson vote =
-        admin.post(
-            "/v1/admin/votes",
-            "application/json",
-            Json.write(new VoteRequestJson(proposal, ballot)),
-            RecordedVoteJson.class);
-    // A Yes outlives a dropped transaction, so only the proposal shows what becomes of it.
-    if (vote.id().isPresent() && ballot != Ballot.YES) {
-      return awaitIfAskedAndPrint(proposal, vote.id().get());
-    }
-    Report report = new Report(Optional.of(proposal), vote.id(), Optional.empty(), vote.waitsFor());
-    if (shouldWait()) {
-      if (vote.waitsFor().isPresent()) {
-        printNote(report.line());
-      }
-      BallotJson counted = awaitCountedVote(proposal, vote.voter(), ballot);
-      report =
-          new Report(Optional.of(proposal), counted.transaction(), Optional.of(counted.height()));
-    }
-    print(report.line(), report);
-    return ExitCode.DONE;
-  }
-
-  private BallotJson awaitCountedVote(Hash proposal, Address voter, Ballot ballot)
-      throws IOException, ConfigException, InterruptedException {
-    progress().showActivity("Waiting for a block");
-    NodeLink link = new NodeLink(this::publicClient, OperatorErrors::of);
-    String path = "/v1/proposals/" + proposal;
-    Deadline deadline = startDeadline();
-    do {
-      // The votes are read last, so they include every block that the tally has seen.
-      Optional<TallyJson> tally =
-          deadline.tryRequest(
-              () -> link.sendRequest(node -> node.getIfFound(path + "/tally", TallyJson.class)));
-      Optional<VotesJson> votes =
-          deadline.tryRequest(
-              () -> link.sendRequest(node -> node.getIfFound(path + "/votes", VotesJson.class)));
-      for (VoteJson vote : votes.map(VotesJson::votes).orElse(List.of())) {
-        if (vote.cast().voter().key().equals(voter.key()) && vote.cast().ballot() == ballot) {
-          return vote.cast();
-        }
-      }
-      if (votes.isPresent()
-          && tally
-              .filter(
-                  now ->
-                      now.status() != ProposalStatus.OPEN || now.height() >= now.votingEndsHeight())
-              .isPresent()) {
-        throw OperatorError.no(
-            "Voting on proposal " + proposal.brief() + " has ended, and this vote does not count.");
-      }
-    } while (deadline.awaitNextPoll());
-    throw deadline.timeoutError(
-        "a block with the vote",
-        "It is recorded, and may still be counted. Check with 'adn proposal show --votes "
-            + proposal.brief()
-            + "'.");
   }
 
   /** Prints the id of a transaction that the node has accepted. */

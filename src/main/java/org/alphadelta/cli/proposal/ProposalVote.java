@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.JsonShape;
 import org.alphadelta.cli.Table;
@@ -18,12 +19,17 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.node.api.json.RequestApi.VoteRequestJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeDetailJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeJson;
 import org.alphadelta.node.api.json.ValidatorApi.ChangeVoteRequestJson;
@@ -38,6 +44,7 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.NodeLink;
 import org.alphadelta.operator.proposal.AccountCounts;
 import org.alphadelta.operator.proposal.ProposalLookup;
 import org.alphadelta.operator.proposal.ProposedFiles;
@@ -61,6 +68,7 @@ import picocli.CommandLine.Parameters;
     name = "vote",
     description = {
       "Vote on a proposal of any kind. A Yes cannot be changed, so the command first shows what it agrees to.",
+      "It waits until a block has counted the vote, unless a remote signer's operator must first approve it. Exits with 3 if voting has ended without the vote, and with 4 if the vote may still count.",
       "Before a Yes on an upgrade, it rebuilds the new genesis and runs the checks of 'adn upgrade preflight'. Exits with 3 if the genesis differs, 4 if it cannot be rebuilt yet, or 30 if a check fails.",
       "On a validator change, only governors vote, a No is final too, and the proposer's No withdraws it. --wait then waits until the change is effective on both chains.",
       "On an upgrade, you can switch between No and Abstain "
@@ -86,6 +94,15 @@ final class ProposalVote extends ProposalRequest {
           "Agree to a validator change even if the validators that this node has seen lately would not form a quorum. A chain without a quorum stalls. On an upgrade, skip the preflight, and vote Yes even if the genesis cannot be verified.")
   private boolean force;
 
+  /** What the checks before a Yes on an upgrade have found. */
+  private sealed interface Review {}
+
+  /** A Yes would agree to this. */
+  private record Agreement(String what) implements Review {}
+
+  /** Voting is proven to be over. A node that lags behind the proof would still sign a Yes. */
+  private record Closed(Rejection why) implements Review {}
+
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     NodeHttpClient admin = adminClient();
@@ -106,11 +123,14 @@ final class ProposalVote extends ProposalRequest {
       printNote("The change is approved already, and needs no more votes.");
       print(
           ValidatorText.formatSummary(
-              awaitChangeIncludedOrEffective(change, now -> true).change(), HeightForecast.NONE),
+              awaitChangeIncludedOrEffective(change).change(), HeightForecast.NONE),
           JsonShape.mergeWithNullDefaults(Report.class, Map.of("proposal_id", change)));
       return ExitCode.DONE;
     }
-    if (ballot == Ballot.YES && before.tally().isPresent()) {
+    if (ballot == Ballot.YES && before.change().status() != ChangeStatus.OPEN) {
+      return printChangeVote(before, validatorNames()::isOwn, Optional.empty());
+    }
+    if (ballot == Ballot.YES) {
       printNamedNotes(ValidatorText.formatDetail(before, fetchForecast(before.height())));
       confirmation.warnAndConfirm(
           shell(),
@@ -130,26 +150,36 @@ final class ProposalVote extends ProposalRequest {
     if (sent.waitsFor().isPresent()) {
       Report waiting =
           new Report(Optional.of(change), Optional.empty(), Optional.empty(), sent.waitsFor());
-      if (!shouldWait()) {
+      if (sent.needsApproval().orElse(false) && !shouldWait()) {
         print(waiting.line(), waiting);
         return ExitCode.DONE;
       }
       printNote(waiting.line());
     }
-    Function<ChangeJson, Optional<Long>> counted =
-        now ->
-            now.votes().stream()
-                .filter(vote -> vote.voter().equals(sent.sender()) && vote.ballot() == ballot)
-                .map(vote -> vote.height())
-                .findFirst();
+    Predicate<PublicKey> voter = sent.sender().key()::equals;
     ChangeDetailJson detail =
         awaitChangeIncludedOrEffective(
-            change, now -> counted.apply(now).isPresent() || now.status() != ChangeStatus.OPEN);
+            change,
+            now -> findCountedHeight(now, voter).isPresent() || now.status() != ChangeStatus.OPEN,
+            VoteWait.describeUncounted(change, ballot, true));
+    return printChangeVote(detail, voter, sent.transaction());
+  }
+
+  private Optional<Long> findCountedHeight(ChangeJson change, Predicate<PublicKey> voter) {
+    return change.votes().stream()
+        .filter(vote -> voter.test(vote.voter().key()) && vote.ballot() == ballot)
+        .map(vote -> vote.height())
+        .findFirst();
+  }
+
+  private int printChangeVote(
+      ChangeDetailJson detail, Predicate<PublicKey> voter, Optional<Hash> transaction)
+      throws IOException, ConfigException {
     ChangeJson after = detail.change();
-    Optional<Long> height = counted.apply(after);
+    Optional<Long> height = findCountedHeight(after, voter);
     print(
         ValidatorText.formatSummary(after, fetchForecast(detail.height())),
-        new Report(Optional.of(change), sent.transaction(), height, Optional.empty()));
+        new Report(Optional.of(after.changeId()), transaction, height, Optional.empty()));
     if (height.isEmpty() && after.status().isApproved() != (ballot == Ballot.YES)) {
       printNote(
           "The vote came too late and was not counted. The change is " + after.status() + ".");
@@ -160,22 +190,52 @@ final class ProposalVote extends ProposalRequest {
 
   private int confirmAndVoteOnUpgrade(NodeHttpClient admin, Hash proposal)
       throws IOException, ConfigException, InterruptedException {
-    if (ballot == Ballot.YES) {
-      Optional<String> agreed = checkAndReview(admin, proposal);
-      if (agreed.isPresent()) {
-        confirmation.warnAndConfirm(shell(), "A Yes vote cannot be changed. " + agreed.get());
-      }
-    } else {
+    VoteWait wait =
+        new VoteWait(NodeLink.dialLater(this::publicClient, OperatorErrors::of), proposal, ballot);
+    if (ballot != Ballot.YES) {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
+    } else {
+      switch (checkAndReview(admin, proposal)) {
+        case Agreement(String what) ->
+            confirmation.warnAndConfirm(shell(), "A Yes vote cannot be changed. " + what);
+        case Closed(Rejection why) -> {
+          return printCounted(
+              proposal,
+              wait.findCounted(validatorNames()::isOwn)
+                  .orElseThrow(() -> OperatorError.no("Sent no vote. " + why.sentence())));
+        }
+      }
     }
-    int exitCode = sendAndPrintVote(admin, proposal, ballot);
+    RecordedVoteJson sent =
+        admin.post(
+            "/v1/admin/votes",
+            "application/json",
+            Json.write(new VoteRequestJson(proposal, ballot)),
+            RecordedVoteJson.class);
+    Report waiting =
+        new Report(Optional.of(proposal), sent.id(), Optional.empty(), sent.waitsFor());
+    if (sent.needsApproval().orElse(false) && !shouldWait()) {
+      print(waiting.line(), waiting);
+      return ExitCode.DONE;
+    }
+    sent.waitsFor().ifPresent(any -> printNote(waiting.line()));
+    progress().showActivity("Waiting for a block");
+    BallotJson counted = wait.awaitCounted(sent, startDeadline());
+    printCounted(proposal, counted);
     printNote(
         "Your vote is "
             + ballot
             + (ballot == Ballot.YES
-                ? ". If a block counts it and the proposal is approved, this validator leaves the old chains."
+                ? ". If the proposal is approved, this validator leaves the old chains."
                 : ". If the proposal is approved, this validator stays on the old chains, unless it votes yes before voting ends."));
-    return exitCode;
+    return ExitCode.DONE;
+  }
+
+  private int printCounted(Hash proposal, BallotJson counted) {
+    Report report =
+        new Report(Optional.of(proposal), counted.transaction(), Optional.of(counted.height()));
+    print(report.line(), report);
+    return ExitCode.DONE;
   }
 
   /**
@@ -190,12 +250,8 @@ final class ProposalVote extends ProposalRequest {
     }
   }
 
-  /**
-   * Prints the checks and the review of an upgrade, and returns what a Yes agrees to. Returns empty
-   * if voting is proven to be over, because no block can count a new Yes then. The node refuses it
-   * or confirms a repeat. A node that lags behind the proof may still sign it, to no effect.
-   */
-  private Optional<String> checkAndReview(NodeHttpClient admin, Hash id)
+  /** Prints the checks and the review of an upgrade. */
+  private Review checkAndReview(NodeHttpClient admin, Hash id)
       throws IOException, InterruptedException {
     try {
       return verifyAndReview(id);
@@ -207,7 +263,7 @@ final class ProposalVote extends ProposalRequest {
       OperatorError error = OperatorErrors.of(failure);
       if (force || hasJournaledYes(admin, id)) {
         printNote("warning: " + error.lines().getFirst());
-        return Optional.of(reviewUnverified(id));
+        return new Agreement(reviewUnverified(id));
       }
       boolean isFinal = error.exitCode() == ExitCode.NO;
       throw new OperatorError(
@@ -235,15 +291,16 @@ final class ProposalVote extends ProposalRequest {
     }
   }
 
-  private Optional<String> verifyAndReview(Hash id)
+  private Review verifyAndReview(Hash id)
       throws IOException, ConfigException, InterruptedException {
     ProposalLookup lookup = proposalLookup();
     progress().showActivity("Verifying");
     ProvenProposal proven = fetchProvenProposal(id);
     Proposal proposal = proven.proposal();
-    if (Governance.checkVotingOpen(proposal, proven.proof().height() + 1).isPresent()) {
+    Optional<Rejection> closed = Governance.checkVotingOpen(proposal, proven.proof().height() + 1);
+    if (closed.isPresent()) {
       progress().erase();
-      return Optional.empty();
+      return new Closed(closed.get());
     }
     TermsJson terms = TermsJson.of(proposal.terms());
     ProposedFiles files = lookup.parameterFileSources(id, Optional.empty(), readableHome());
@@ -254,7 +311,7 @@ final class ProposalVote extends ProposalRequest {
     if (!force) {
       runPreflight(proposal);
     }
-    return Optional.of(
+    return new Agreement(
         printReview(
             lookup,
             ProposalJson.of(proposal),

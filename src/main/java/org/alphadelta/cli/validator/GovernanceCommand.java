@@ -112,12 +112,23 @@ public abstract class GovernanceCommand extends AdnCommand {
     throw deadline.timeoutError(awaited, "Nothing was sent.");
   }
 
+  /** Waits until a block has a validator change or, with {@code --wait}, until it is effective. */
+  protected final ChangeDetailJson awaitChangeIncludedOrEffective(Hash id)
+      throws IOException, ConfigException, InterruptedException {
+    return awaitChangeIncludedOrEffective(id, change -> true, describeUnfinished(id));
+  }
+
+  private static String describeUnfinished(Hash id) {
+    return "It may still happen, so check with 'adn proposal show " + id.brief() + "'.";
+  }
+
   /**
    * Waits until the chain's record of a validator change satisfies {@code included} or, with {@code
-   * --wait}, until the change is effective. Fails with exit code 4 at the time limit.
+   * --wait}, until the change is effective. Fails with exit code 4 and the advice at the time
+   * limit.
    */
   protected final ChangeDetailJson awaitChangeIncludedOrEffective(
-      Hash id, Predicate<ChangeJson> included)
+      Hash id, Predicate<ChangeJson> included, String advice)
       throws IOException, ConfigException, InterruptedException {
     ChangeLookup lookup = new ChangeLookup(publicClient());
     Predicate<ChangeDetailJson> isDone =
@@ -126,7 +137,7 @@ public abstract class GovernanceCommand extends AdnCommand {
         pollUntilPresent(
             startDeadline(),
             wait ? "the change to take effect" : "a block with the transaction",
-            "It may still happen, so check with 'adn proposal show " + id.brief() + "'.",
+            wait ? describeUnfinished(id) : advice,
             () -> lookup.find(id).filter(isDone.or(GovernanceCommand::hasFailed)));
     if (wait && hasFailed(detail)) {
       throw OperatorError.no(
@@ -138,7 +149,7 @@ public abstract class GovernanceCommand extends AdnCommand {
   /** Prints a change once a block has it, so that the next command can rely on it. */
   final ChangeDetailJson awaitAndPrintChange(Hash id)
       throws IOException, ConfigException, InterruptedException {
-    ChangeDetailJson detail = awaitChangeIncludedOrEffective(id, change -> true);
+    ChangeDetailJson detail = awaitChangeIncludedOrEffective(id);
     print(ValidatorText.formatDetail(detail, fetchForecast(detail.height())), detail);
     return detail;
   }

@@ -27,8 +27,13 @@ public sealed interface CommandResult {
    * transaction.
    *
    * @param waitsFor completes the sentence "It waits for"; empty if a block holds the decision
+   * @param needsApproval whether it waits for the operator of a remote signer
    */
-  record Recorded(Optional<String> waitsFor) implements CommandResult {}
+  record Recorded(Optional<String> waitsFor, boolean needsApproval) implements CommandResult {
+    public Recorded(Optional<String> waitsFor) {
+      this(waitsFor, false);
+    }
+  }
 
   /**
    * The command was accepted. {@code id} is the hash of the resulting transaction or stored file.

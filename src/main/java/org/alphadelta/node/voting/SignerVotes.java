@@ -144,8 +144,11 @@ final class SignerVotes<C> {
     if (!(result instanceof CommandResult.Refused refused)) {
       return CompletableFuture.completedFuture(result);
     }
-    CommandResult waiting = CommandResult.waitingFor(OperatorAnswers.describeObstacle(refused));
-    if (refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL)) {
+    boolean needsApproval = refused.code().equals(SignerMessage.Refused.NEEDS_APPROVAL);
+    CommandResult waiting =
+        new CommandResult.Recorded(
+            Optional.of(OperatorAnswers.describeObstacle(refused)), needsApproval);
+    if (needsApproval) {
       return CompletableFuture.completedFuture(vote.ballot() == Ballot.YES ? waiting : refused);
     }
     return fetchStandingBallot(vote)

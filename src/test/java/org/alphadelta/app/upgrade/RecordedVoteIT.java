@@ -49,10 +49,9 @@ class RecordedVoteIT {
       ProposedUpgrade upgrade = proposeAndStall(network);
       fillMempool(voter, other);
 
-      Adn.Outcome first = vote(voter, upgrade, "yes");
-      assertThat(first.exitCode()).as(first.err()).isZero();
-      assertThat(first.out()).contains("waits_for", "mempool");
-      assertThat(vote(voter, upgrade, "yes").out()).isEqualTo(first.out());
+      Adn.Outcome first = vote(voter, upgrade, "yes", "--timeout", "1s");
+      assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCode.CANNOT_TELL);
+      assertThat(first.err()).contains("mempool", "is final, and may still count");
       assertThat(vote(voter, upgrade, "no").exitCode()).isEqualTo(ExitCode.NO);
       assertThat(vote(voter, upgrade, "yes", "--wait", "--timeout", "1s").exitCode())
           .isEqualTo(ExitCode.CANNOT_TELL);
@@ -72,8 +71,28 @@ class RecordedVoteIT {
       // The command's own checks fail from now on, but they cannot take the Yes back.
       Files.writeString(new HomeLayout(voter.home()).pins(), "damaged");
       network.start(other);
-      assertThat(vote(voter, upgrade, "yes", "--wait").exitCode()).isZero();
+      assertThat(vote(voter, upgrade, "yes").exitCode()).isZero();
       assertThat(ballotOf(voter, upgrade)).contains(Ballot.YES);
+    }
+  }
+
+  @Test
+  void afterVotingOnlyACountedYesSucceedsAndNothingIsSent() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, TIMING)) {
+      LiveMember voter = network.members().getFirst();
+      LiveMember late = network.members().getLast();
+      network.members().forEach(network::start);
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
+      upgrade.awaitRebuild(voter);
+      Adn.Outcome counted = vote(voter, upgrade, "yes");
+      assertThat(counted.exitCode()).as(counted.err()).isZero();
+      await("the end of voting", () -> late.has("governor", "status-recorded"));
+
+      assertThat(vote(voter, upgrade, "yes").out()).isEqualTo(counted.out());
+      Adn.Outcome refused = vote(late, upgrade, "yes");
+      assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.NO);
+      assertThat(Adn.run("journal", "show", "--home", late.home().toString()).out())
+          .doesNotContain("cast-vote");
     }
   }
 
@@ -83,7 +102,8 @@ class RecordedVoteIT {
       LiveMember voter = network.members().getFirst();
       LiveMember other = network.members().getLast();
       ProposedUpgrade upgrade = proposeAndStall(network);
-      assertThat(vote(voter, upgrade, "yes").exitCode()).isZero();
+      assertThat(vote(voter, upgrade, "yes", "--timeout", "0s").exitCode())
+          .isEqualTo(ExitCode.CANNOT_TELL);
       network.stop(List.of(voter));
 
       HomeLayout own = new HomeLayout(voter.home());

@@ -105,7 +105,10 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   private static Terminal.Outcome vote(Scene scene, String node, String id) {
     return scene
         .terminal()
-        .type("proposal vote %s yes --force --yes --home %s", id, scene.node(node).home());
+        .type(
+            "proposal vote %s yes --force --yes --timeout 0s --home %s",
+            id, scene.node(node).home())
+        .asRecordedVote();
   }
 
   private static void approve(Scene scene, String id) {

@@ -155,7 +155,7 @@ record ClusterVote(
 
   private Terminal.Outcome type(NodeHome machine, boolean agrees) {
     driver.record(new Event.VoteTyped(node, proposal, agrees, /* isCast= */ false));
-    Terminal.Outcome outcome = driver.type(machine, "%s", command(agrees));
+    Terminal.Outcome outcome = driver.type(machine, "%s", command(agrees)).asRecordedVote();
     if (isCast(outcome)) {
       driver.record(new Event.VoteTyped(node, proposal, agrees, /* isCast= */ true));
     }
@@ -164,7 +164,8 @@ record ClusterVote(
 
   private List<String> command(boolean agrees) {
     return Terminal.words(
-        "proposal vote %s %s --yes", proposal.hex(), agrees ? List.of("yes", "--force") : "no");
+        "proposal vote %s %s --yes --timeout 0s",
+        proposal.hex(), agrees ? List.of("yes", "--force") : "no");
   }
 
   private static boolean isCast(Terminal.Outcome outcome) {

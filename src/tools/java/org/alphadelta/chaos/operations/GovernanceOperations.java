@@ -596,7 +596,7 @@ final class GovernanceOperations {
             : () ->
                 driver.type(
                     node,
-                    "proposal vote %s %s --yes",
+                    "proposal vote %s %s --yes --timeout 0s",
                     proposal,
                     agrees ? List.of("yes", "--force") : "no");
     // Peers may disconnect a Byzantine node before its No reaches them. It stays behind all the
@@ -615,7 +615,7 @@ final class GovernanceOperations {
                 || isCast.getAsBoolean()
                 || (!taken.get() && height() >= retryHeight),
         () -> {
-          Terminal.Outcome outcome = command.get();
+          Terminal.Outcome outcome = command.get().asRecordedVote();
           taken.set(outcome.exitCode() == ExitCode.DONE);
           return outcome;
         });
@@ -637,13 +637,13 @@ final class GovernanceOperations {
           Terminal.Outcome yes =
               run.terminal()
                   .type(
-                      "proposal vote %s yes --yes --force --home %s",
+                      "proposal vote %s yes --yes --force --timeout 0s --home %s",
                       proposal, driver.operatorMachine(node).path());
           SignerSetup.findRequestId(yes.out() + yes.err()).ifPresent(signer::withdrawRequest);
         };
     dismissYes.run();
     return () -> {
-      Terminal.Outcome no = driver.type(node, "proposal vote %s no --yes", proposal);
+      Terminal.Outcome no = driver.type(node, "proposal vote %s no --yes --timeout 0s", proposal);
       if ((no.out() + no.err()).contains("adn signer withdraw")) {
         dismissYes.run();
       }

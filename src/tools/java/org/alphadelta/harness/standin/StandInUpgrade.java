@@ -98,7 +98,13 @@ final class StandInUpgrade {
     network
         .members()
         .forEach(
-            node -> terminal.adn("proposal vote %s yes --yes --force --home %s", id, node.home()));
+            node ->
+                terminal
+                    .type(
+                        "proposal vote %s yes --yes --force --timeout 0s --home %s",
+                        id, node.home())
+                    .asRecordedVote()
+                    .orThrow());
     await(
         "the readiness reports",
         node ->

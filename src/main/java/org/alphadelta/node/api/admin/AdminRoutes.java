@@ -214,9 +214,13 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
     CommandResult result = await(node.castVote(vote.id(), vote.ballot(), deadline));
     return switch (result) {
       case CommandResult.Accepted(Hash id) ->
-          Answer.accepted(new RecordedVoteJson(Optional.of(id), ownAddress(), Optional.empty()));
-      case CommandResult.Recorded(Optional<String> waitsFor) ->
-          Answer.accepted(new RecordedVoteJson(Optional.empty(), ownAddress(), waitsFor));
+          Answer.accepted(
+              new RecordedVoteJson(
+                  Optional.of(id), ownAddress(), Optional.empty(), Optional.empty()));
+      case CommandResult.Recorded(Optional<String> waitsFor, boolean needsApproval) ->
+          Answer.accepted(
+              new RecordedVoteJson(
+                  Optional.empty(), ownAddress(), waitsFor, Optional.of(needsApproval)));
       case CommandResult.Refused refused -> ChainRoutes.toResponse(refused, any -> false);
     };
   }

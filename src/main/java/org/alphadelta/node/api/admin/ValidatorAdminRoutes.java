@@ -310,10 +310,10 @@ record ValidatorAdminRoutes(NodeClient client) {
     PublicKey self = currentKey(view);
     Payload payload = new Payload.ProposeChange(change);
     CommandResult result = decide(payload, objection, deadline);
-    if (result instanceof CommandResult.Recorded(Optional<String> waitsFor)) {
+    if (result instanceof CommandResult.Recorded recorded) {
       throw unknownIdError(
           "The node has recorded this change before, and is still sending it."
-              + waitsFor.map(what -> " It waits for " + what).orElse(""));
+              + recorded.waitsFor().map(what -> " It waits for " + what).orElse(""));
     }
     Hash transaction = ((CommandResult.Accepted) result).id();
     long first = view.alpha().state().account(self).nextSequence();
@@ -357,9 +357,8 @@ record ValidatorAdminRoutes(NodeClient client) {
         result instanceof CommandResult.Accepted(Hash transaction)
             ? Optional.of(transaction)
             : Optional.empty(),
-        result instanceof CommandResult.Recorded(Optional<String> waitsFor)
-            ? waitsFor
-            : Optional.empty(),
+        result instanceof CommandResult.Recorded recorded ? recorded.waitsFor() : Optional.empty(),
+        Optional.of(result instanceof CommandResult.Recorded recorded && recorded.needsApproval()),
         new Address(view.network(), currentKey(view)),
         change.summary(key -> new Address(view.network(), key).toString()),
         outlook.map(one -> OutlookJson.of(view.network(), one)));

@@ -47,11 +47,14 @@ public interface RequestApi {
   /**
    * The response to a vote that the node has journaled. It has either the {@code id} of the vote's
    * transaction, or says what the vote waits for. The node resends a Yes until a block holds it.
+   *
+   * @param needsApproval whether the vote waits for the operator of a remote signer
    */
   record RecordedVoteJson(
       @JsonInclude(NON_ABSENT) Optional<Hash> id,
       Address voter,
-      @JsonInclude(NON_ABSENT) Optional<String> waitsFor) {}
+      @JsonInclude(NON_ABSENT) Optional<String> waitsFor,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> needsApproval) {}
 
   /**
    * Asks the node to sign and submit an upgrade proposal. {@code terms} is the content of the

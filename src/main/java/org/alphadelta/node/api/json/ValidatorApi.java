@@ -364,6 +364,7 @@ public interface ValidatorApi {
    *
    * @param transaction absent for a vote that waits, or that a block already holds
    * @param waitsFor what a vote waits for. The node resends a Yes until a block holds it.
+   * @param needsApproval whether that is the operator of a remote signer
    * @param summary the change in a few words
    * @param outlook the quorum check; empty after a No
    */
@@ -371,6 +372,7 @@ public interface ValidatorApi {
       Hash changeId,
       Optional<Hash> transaction,
       Optional<String> waitsFor,
+      Optional<Boolean> needsApproval,
       Address sender,
       String summary,
       Optional<OutlookJson> outlook) {}
