@@ -244,7 +244,7 @@ class Packages:
                 "User": f"{IMAGE_USER}:{IMAGE_USER}",
                 "Entrypoint": ["/usr/bin/adn"],
                 "Cmd": ["start", "--home", "/var/lib/adn"],
-                "Env": ["PATH=/usr/bin:/usr/lib/adn/runtime/bin", "LC_ALL=C.UTF-8", "ADN_HOME=/var/lib/adn"],
+                "Env": ["PATH=/usr/bin:/usr/lib/adn/runtime/bin", "LC_ALL=C.UTF-8", "ADN_HOME=/var/lib/adn", "ADN_ARCHIVE=no"],
                 "WorkingDir": "/tmp",
                 "Volumes": {"/var/lib/adn": {}},
                 "ExposedPorts": {"4130/tcp": {}, "4180/tcp": {}},

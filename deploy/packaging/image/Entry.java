@@ -14,11 +14,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The launcher of the image, which has no shell. Like the scripts {@code adn} and {@code
- * deploy/adn-run}, it chooses the build that the home needs and the options of the JVM. Then it
- * replaces its own process with that JVM, so that signals and the exit code need no forwarding.
+ * The launcher of the image, which has no shell. Like the script {@code adn}, it chooses the build
+ * that the home needs and the options of the JVM. Then it replaces its own process with that JVM,
+ * so that signals and the exit code need no forwarding.
  */
 final class Entry {
   private static final Path INSTALLATION = Path.of("/usr/lib/adn");
@@ -58,6 +59,7 @@ final class Entry {
       command.addAll(classData(build));
     }
     command.add("-Dadn.launcher=" + INSTALLATION + "/adn");
+    command.add("-Dadn.build.chosen=" + variable("ADN_BUILD").isEmpty());
     command.add("-Djava.library.path=" + INSTALLATION + "/native");
     if (!chosen.isEmpty()) {
       add(command, chosen);
@@ -83,12 +85,28 @@ final class Entry {
   }
 
   private boolean needsMainnet() {
+    if (arguments.indexOf("upgrade") == 0) {
+      return false;
+    }
+    if (arguments.contains("--archive")) {
+      String[] pairs = home.resolve("chains").toFile().list();
+      if (pairs != null && Stream.of(pairs).anyMatch(name -> name.matches("(dev|test)net-g.*"))) {
+        return false;
+      }
+    } else if (arguments.contains("--after-handover") || arguments.contains("--as-mainnet")) {
+      return true;
+    }
     String current = textOf(home.resolve("chains/current"));
     if (INTACT_POINTER.matcher(current).lookingAt()) {
       return current.startsWith("mainnet ");
     }
-    return option("--network", variable("ADN_NETWORK")).equals("mainnet")
-        || MAINNET.matcher(textOf(home.resolve("config/adn.conf"))).find();
+    String network = variable("ADN_NETWORK");
+    if (arguments.indexOf("init") == 0) {
+      network = option("--network", network);
+    }
+    return network.isEmpty()
+        ? MAINNET.matcher(textOf(home.resolve("config/adn.conf"))).find()
+        : network.equals("mainnet");
   }
 
   /**

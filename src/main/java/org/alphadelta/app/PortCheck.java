@@ -44,7 +44,11 @@ final class PortCheck {
   }
 
   static boolean isBindable(String host) {
-    return findBindFailure(host, ANY_PORT).isEmpty();
+    return isFree(host, ANY_PORT);
+  }
+
+  static boolean isFree(String host, int port) {
+    return findBindFailure(host, port).isEmpty();
   }
 
   private static Optional<BindFailure> findBindFailure(String host, int port) {

@@ -6,6 +6,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.node.config.NodeConfig.NodeRole;
 import org.alphadelta.node.home.HomePins;
@@ -63,13 +65,18 @@ import picocli.CommandLine.Option;
  */
 @Command(
     name = "start",
-    description = "Run a node until it is stopped, or check whether it can start.",
+    description = {
+      "Run a node until it is stopped, or check whether it can start.",
+      "Unless ADN_BUILD is set, it goes on through an upgrade to mainnet, and then also runs the archive."
+    },
     footer = {
       "  adn start --home node1",
       "  adn start --check --home node1",
       "  adn start --archive --home node1/archive"
     })
 final class StartCommand extends AdnCommand {
+  private static final String AS_MAINNET = "--as-mainnet";
+
   private final Disk disk;
   private final NodeWiring wiring;
 
@@ -103,6 +110,14 @@ final class StartCommand extends AdnCommand {
               + "'adn upgrade preflight' does that for you.")
   private boolean afterHandover;
 
+  @Option(names = ArchiveKeeper.END_WITH_INPUT, hidden = true)
+  private boolean endsWithInput;
+
+  /** Only the launcher reads it. With it, no second handover can follow from the first. */
+  @SuppressWarnings("UnusedVariable")
+  @Option(names = AS_MAINNET, hidden = true)
+  private boolean asMainnet;
+
   StartCommand(NodeWiring wiring) {
     this.disk = wiring.disk();
     this.wiring = wiring;
@@ -113,15 +128,45 @@ final class StartCommand extends AdnCommand {
     try {
       return start();
     } catch (Exception failure) {
+      if (failure instanceof OperatorError end && end.exitCode() == ExitCode.OTHER_BUILD) {
+        throw continueAsMainnet(end.lines().getFirst());
+      }
       throw check
           ? RestartRule.findLateFile(failure).map(Exception.class::cast).orElse(failure)
           : RestartRule.applyTo(failure, new HomeLayout(home.path()));
     }
   }
 
+  /** Becomes the mainnet build, or else returns the error that tells the operator to start it. */
+  private OperatorError continueAsMainnet(String reason) {
+    Optional<Launcher> launcher = Launcher.ofProcessIfItChose();
+    if (launcher.isPresent()) {
+      ProcessLog.logExitAndFlush(ExitCode.OTHER_BUILD, reason + ". The mainnet build continues.");
+      List<String> command =
+          new ArrayList<>(
+              List.of(
+                  launcher.get().script().toString(),
+                  "start",
+                  AS_MAINNET,
+                  "--home=" + home.path()));
+      if (waitForSpace) {
+        command.add("--wait-for-space");
+      }
+      Exec.replaceProcess(command);
+    }
+    return new OperatorError(
+        ExitCode.OTHER_BUILD,
+        lenientFormat(
+            "%s. Unless a service does so, run: ADN_BUILD=mainnet adn start --home %s",
+            reason, ShellWord.quote(new HomeLayout(home.path()).root())));
+  }
+
   private int start() throws IOException, ConfigException, KeyFileException {
     if (afterHandover && !check) {
       throw OperatorError.usage("--after-handover needs --check. Add that, or leave both out.");
+    }
+    if (endsWithInput) {
+      ArchiveKeeper.exitWhenInputEnds();
     }
     LogAppender.setFormat(
         ConfigLoader.readOneOrDefault(
@@ -168,6 +213,7 @@ final class StartCommand extends AdnCommand {
       requireValidCluster(config);
       checkKeys(config);
     }
+    var unused = ArchiveKeeper.plan(config, shell().environment());
     BuildInfo build = context().build();
     record Report(String version, String build, NetworkId network) {}
     print(
@@ -260,6 +306,7 @@ final class StartCommand extends AdnCommand {
   private int runNode(NodeConfig config) throws IOException, ConfigException, KeyFileException {
     HomeLayout existing = config.home();
     Pins pinned = HomeFiles.readPins(config);
+    Optional<ArchiveKeeper> keeper = ArchiveKeeper.plan(config, shell().environment());
     try (HomeLock lock = HomeFiles.lock(existing)) {
       HomeEngine.loadAndRecordLevelDbEngine(disk, config);
       LateFiles.requireChainsVolumeMounted(existing);
@@ -292,6 +339,7 @@ final class StartCommand extends AdnCommand {
                 journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun));
         process.setAfterActors(source.releaseClaim());
         var unused = source.failure().thenAccept(process::beginShutdown);
+        keeper.filter(any -> mainnet.isPresent()).ifPresent(ArchiveKeeper::start);
         return process.run(recovered);
       }
     }
@@ -299,17 +347,20 @@ final class StartCommand extends AdnCommand {
 
   /**
    * Fails unless this build runs the home's network. The exit code is 20 if the home has mainnet
-   * chains, so that a service manager starts the mainnet build, and otherwise 11.
+   * chains, and otherwise 11.
    */
   private void requireBuildOfHome(NodeConfig config, Optional<GenesisPairId> mainnet) {
     if (mainnet.isPresent() && !context().canRun(mainnet.get().network())) {
-      throw new OperatorError(
-          ExitCode.OTHER_BUILD,
-          lenientFormat(
-              "this home runs %s. Start the mainnet build: ADN_BUILD=mainnet adn start --home %s",
-              mainnet.get(), ShellWord.quote(config.home().root())));
+      throw new OperatorError(ExitCode.OTHER_BUILD, "this home runs " + mainnet.get());
     }
-    context().requireBuildSupports(HomeFiles.readCurrentNetwork(config));
+    NetworkId network = HomeFiles.readCurrentNetwork(config);
+    // The launcher sees adn.network only in the form that 'adn init' writes.
+    if (network == MainnetHandover.TARGET
+        && !context().canRun(network)
+        && Launcher.ofProcessIfItChose().isPresent()) {
+      throw new OperatorError(ExitCode.OTHER_BUILD, "this home is for " + network);
+    }
+    context().requireBuildSupports(network);
   }
 
   /**

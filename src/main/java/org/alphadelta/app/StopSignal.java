@@ -25,8 +25,8 @@ public enum StopSignal {
    */
   public static void installHandlers() {
     installHandler("HUP", () -> {});
-    installHandler("INT", () -> SIGINT.exitProcess(130));
-    installHandler("TERM", () -> SIGTERM.exitProcess(143));
+    installHandler("INT", SIGINT::exitProcess);
+    installHandler("TERM", SIGTERM::exitProcess);
   }
 
   /** Returns the first signal that has told this process to stop. */
@@ -42,9 +42,13 @@ public enum StopSignal {
     };
   }
 
-  private void exitProcess(int exitCode) {
+  int exitCode() {
+    return this == SIGINT ? 130 : 143;
+  }
+
+  private void exitProcess() {
     if (FIRST.get().compareAndSet(null, this)) {
-      System.exit(exitCode);
+      System.exit(exitCode());
     }
   }
 

@@ -48,7 +48,7 @@ public final class ExitCode {
    */
   public static final int NOT_READY = 13;
 
-  /** The node has finished an upgrade to mainnet. Start the mainnet build to continue. */
+  /** The home needs the mainnet build, and the operator has chosen another. */
   public static final int OTHER_BUILD = 20;
 
   /**

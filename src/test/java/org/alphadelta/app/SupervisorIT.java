@@ -10,7 +10,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.SystemCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,24 +20,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SupervisorIT {
   private static final long PATIENCE_SECONDS = 30;
 
-  /**
-   * The fake launcher script. It exits with the next code in the list, where 20 means a handover.
-   * If the list is empty, it runs until it is stopped.
-   */
+  /** Exits with the next code in the list. If the list is empty, it runs until it is stopped. */
   private static final String LAUNCHER =
       """
       #!/bin/sh
       cd "$(dirname "$0")" || exit 99
-      if [ "$2" = --archive ]; then
-        trap 'echo told >>archives; exit 143' TERM
-        echo "$ADN_BUILD $ADN_P2P_PORT $ADN_REST_PORT $*" >>archives
-        while :; do sleep 0.1; done
-      fi
       trap 'echo told >>starts; exit 143' TERM
-      echo "$ADN_BUILD $*" >>starts
+      echo "${ADN_BUILD:-any} $*" >>starts
       code=$(head -n 1 codes)
       sed 1d codes >codes.new && mv codes.new codes
-      [ "$code" = 20 ] && mkdir -p home/chains/testnet-g0 && echo "mainnet 0" >home/chains/current
       [ -n "$code" ] && exit "$code"
       while :; do sleep 0.1; done
       """;
@@ -46,15 +36,9 @@ class SupervisorIT {
   @TempDir private Path directory;
 
   @Test
-  void theMainnetBuildGoesOnAfterAHandoverAndCrashesAreOvercome() throws Exception {
-    assertThat(run(1, 20, 12, 3, 10)).isEqualTo(10);
-    assertThat(starts())
-        .containsExactly(
-            "network-upgrades start --home home",
-            "network-upgrades start --home home",
-            "mainnet start --home home",
-            "mainnet start --home home",
-            "mainnet start --home home");
+  void crashesAreOvercomeAndTheLauncherChoosesTheBuild() throws Exception {
+    assertThat(run(1, 12, 3, 10)).isEqualTo(10);
+    assertThat(starts()).hasSize(4).containsOnly("any start --home home");
   }
 
   @ParameterizedTest
@@ -62,26 +46,6 @@ class SupervisorIT {
   void whatMustNotBeStartedAgainIsNot(int code) throws Exception {
     assertThat(run(code, 0)).isEqualTo(code);
     assertThat(starts()).hasSize(1);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "lainnet 0"})
-  void aDamagedPointerLeavesTheChoiceToTheConfiguration(String content) throws Exception {
-    SoleValidator.initialize(directory.resolve("home"), NetworkId.MAINNET);
-    Files.writeString(
-        Files.createDirectories(directory.resolve("home/chains")).resolve("current"), content);
-
-    assertThat(run(0)).isZero();
-    assertThat(starts()).containsExactly("mainnet start --home home");
-  }
-
-  @Test
-  void aHomeThatWasMadeForMainnetGetsThatBuild() throws Exception {
-    SoleValidator.initialize(directory.resolve("home"), NetworkId.MAINNET);
-
-    assertThat(run(0)).isZero();
-
-    assertThat(starts()).containsExactly("mainnet start --home home");
   }
 
   @Test
@@ -105,22 +69,6 @@ class SupervisorIT {
     assertThat(end(process)).isEqualTo(143);
     assertThat(starts()).hasSize(2).endsWith("told");
     assertThat(lines("out")).singleElement().asString().contains("SIGTERM");
-  }
-
-  @Test
-  void anArchiveRunsBesideMainnetAsSoonAsThereIsOneAndEndsWithIt() throws Exception {
-    Process process = start(20);
-    await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> starts().size() == 2);
-    assertThat(lines("archives")).isEmpty();
-
-    Files.createFile(
-        Files.createDirectories(directory.resolve("home/archive/chains")).resolve("current"));
-    await().atMost(Duration.ofSeconds(PATIENCE_SECONDS)).until(() -> !lines("archives").isEmpty());
-    process.destroy();
-
-    assertThat(end(process)).isEqualTo(143);
-    assertThat(lines("archives"))
-        .containsExactly("network-upgrades 4131 4181 start --archive --home home/archive", "told");
   }
 
   private int run(int... codes) throws IOException, InterruptedException {
@@ -149,6 +97,7 @@ class SupervisorIT {
             .redirectOutput(directory.resolve("out").toFile());
     builder.environment().put("ADN", launcher.toString());
     builder.environment().put("ADN_PAUSE", "0");
+    builder.environment().put("ADN_BUILD", "dev");
     return builder.start();
   }
 

@@ -33,7 +33,7 @@ class ReferencePagesTest {
             A command-line option overrides an environment variable, which overrides the file, which overrides the default.
 
             An unknown key is an error, and so is an unknown variable that begins with `ADN_`. The node reports all errors at once,
-            one per line, and exits with code 2. The variables `ADN_BUILD`, `ADN_JAVA_OPTS` and `ADN_LOG` are reserved for the launcher.
+            one per line, and exits with code 2. The variables `ADN_ARCHIVE`, `ADN_BUILD`, `ADN_JAVA_OPTS` and `ADN_LOG` are reserved for the launcher.
             `ADN_HOME` is the default of every `--home` option.
             The node ignores the variables that Kubernetes and Docker links inject for a service named `adn` or `adn-something`, such as
             `ADN_SERVICE_HOST`. That includes a port variable whose value is a URL, such as `ADN_P2P_PORT=tcp://10.0.0.7:4130`.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,9 +16,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
+import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.HomeSetup;
 import org.alphadelta.harness.LiveMember;
+import org.alphadelta.harness.Ports;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.Json;
@@ -41,6 +48,7 @@ class LocalNetworkIT {
   private final CommandTree tree = new CommandTree();
   private final Map<String, String> variables = new HashMap<>();
   private final List<Process> typed = new ArrayList<>();
+  private final int archivePort = Ports.free(1, 30_000).getFirst();
   @TempDir private Path directory;
   @TempDir private Path scratch;
 
@@ -237,6 +245,82 @@ class LocalNetworkIT {
 
     assertThat(type("./adn upgrade rehearse --validators 2 --home " + home()))
         .contains("to mainnet g0", "every balance is kept");
+  }
+
+  @Test
+  void twoUpgradesReachAMainnetThatComesBackWithItsHistory() throws Exception {
+    useBothBuilds();
+    type("./adn testnet up");
+    ProcessHandle node = nodes(base()).getFirst();
+    type("./adn journal checkpoint --home " + home() + " >devnet.checkpoint");
+    upgradeTo("testnet");
+    upgradeTo("mainnet");
+
+    assertThat(nodes(base())).containsExactly(node);
+    ProcessHandle archive = awaitArchiveOf(node);
+    type("./adn journal verify --checkpoint devnet.checkpoint --home " + home());
+    assertThat(type("./adn upgrade status --home " + home())).contains("mainnet g0");
+    type("./adn testnet stop");
+    assertThat(archive.isAlive()).isFalse();
+
+    assertThat(type("./adn testnet up")).contains("mainnet g0");
+    type("./adn testnet stop");
+    Process plain = start("./adn start --home " + home());
+    ProcessHandle orphan = awaitArchiveOf(plain.toHandle());
+    plain.destroyForcibly();
+    assertThat(Waiting.until(PATIENCE, () -> !orphan.isAlive())).isTrue();
+
+    assertThat(
+            start("ADN_BUILD=network-upgrades; export ADN_BUILD; ./adn start --home " + home())
+                .waitFor())
+        .isEqualTo(ExitCode.OTHER_BUILD);
+  }
+
+  private void useBothBuilds() throws IOException {
+    Path upgrades = CHECKOUT.resolve("target/network-upgrades");
+    assumeTrue(Files.exists(directory.resolve("mainnet/adn.jar")), "the mainnet build is missing");
+    assumeTrue(Files.exists(upgrades.resolve("adn.jar")), "the network-upgrades build is missing");
+    if (!Files.exists(directory.resolve("network-upgrades"))) {
+      Files.createSymbolicLink(directory.resolve("network-upgrades"), upgrades);
+    }
+    variables.put("ADN_BUILD", "");
+    variables.put("ADN_ARCHIVE", "0 " + archivePort);
+  }
+
+  /** The local chains make a block for each transfer, so payments bring the activation. */
+  private void upgradeTo(String network) throws Exception {
+    LiveMember node = LiveMember.in(home());
+    assertThat(Waiting.until(PATIENCE, () -> node.newestHeight() > 5)).isTrue();
+    String proposed =
+        type(
+            "./adn upgrade propose --yes --wait --inherit-accounts --activate-in 200blocks --network %s --home %s"
+                .formatted(network, home()));
+    type(
+        "./adn proposal vote %s yes --yes --home %s"
+            .formatted(valueOf("proposal", proposed), home()));
+    String delta = "/" + network + "/delta/height/latest";
+    BooleanSupplier hasArrived =
+        () -> {
+          try {
+            node.adminClient()
+                .post(
+                    "/v1/admin/transfers",
+                    AdminOrders.next(
+                        "alpha", Address.ofAnyNetwork(BOB).orElseThrow().key().hex(), 1));
+          } catch (OperatorError | UncheckedIOException duringTheSwap) {
+            // The next round tries again.
+          }
+          return node.ask(delta).filter(head -> head.path("height").asLong() > 0).isPresent();
+        };
+    assertThat(Waiting.until(PATIENCE, Duration.ofMillis(30), hasArrived)).isTrue();
+  }
+
+  private ProcessHandle awaitArchiveOf(ProcessHandle node) {
+    LiveMember archive = LiveMember.of("archive", home(), 0, archivePort, "");
+    assertThat(
+            Waiting.until(PATIENCE, () -> archive.ask("/testnet/alpha/height/latest").isPresent()))
+        .isTrue();
+    return node.children().findFirst().orElseThrow();
   }
 
   private String propose(String differences) {

@@ -23,6 +23,7 @@ import org.alphadelta.core.chain.Member;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.harness.simulator.SimulatedProcess;
+import org.alphadelta.node.config.Launcher;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -358,6 +359,13 @@ public final class LiveNetwork implements AutoCloseable {
   /** Starts one node; its output is appended to its log. */
   public synchronized void start(LiveMember member) {
     start(member, Map.of());
+  }
+
+  /** Starts a node that goes on through a handover, unless the operator has chosen the build. */
+  public synchronized void startLikeLauncher(LiveMember member) {
+    String chosen = "-D" + Launcher.CHOSEN + "=" + Launcher.ofProcessIfItChose().isPresent();
+    Launch following = launch.withOptions(List.of(chosen));
+    start(member, following.node(member.home(), member.equals(members.getFirst())), Map.of());
   }
 
   /** Starts a node with additional environment variables. */

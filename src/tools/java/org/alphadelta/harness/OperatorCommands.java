@@ -86,7 +86,7 @@ public final class OperatorCommands {
    */
   public static Map<String, String> withoutNodeVariables(Map<String, String> all) {
     Map<String, String> kept = new TreeMap<>(all);
-    List<String> ours = List.of("ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
+    List<String> ours = List.of("ADN_ARCHIVE", "ADN_BUILD", "ADN_JAVA_OPTS", "ADN_LOG");
     kept.keySet().removeIf(name -> name.startsWith("ADN_") && !ours.contains(name));
     return kept;
   }

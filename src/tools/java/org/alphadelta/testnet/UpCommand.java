@@ -205,7 +205,7 @@ final class UpCommand extends AdnCommand {
         .map(node -> SignerHome.locate(node.home()).layout())
         .filter(home -> new StateClaim(new ReadOnlyDisk(), home).isCopy())
         .forEach(home -> SignerRecovery.adoptCopy(home.root(), warning -> {}));
-    stopped.forEach(network::start);
+    stopped.forEach(network::startLikeLauncher);
     for (LiveMember node : network.members()) {
       if (!Waiting.until(PATIENCE, POLL, () -> isServing(network, node))) {
         throw new OperatorError(

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.Durations;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
@@ -54,9 +53,7 @@ public record Consequences(
     all.add(describePauses());
     if (isFinal(terms)) {
       all.add(
-          lenientFormat(
-              "The node's process exits with code %s, and the mainnet build continues in its home. The packaged service does that by itself; otherwise you must start that build. Both chains also pause until it runs.",
-              ExitCode.OTHER_BUILD));
+          "The mainnet build takes over the node's process and home. If the node runs with ADN_BUILD, it exits, and you must start it without. Both chains also pause until that build runs.");
       all.add("Observers stay on the old chains until their operators run 'adn upgrade follow'.");
       all.add("All named admin tokens end. Create new ones on mainnet with 'adn token create'.");
       all.add(

@@ -42,6 +42,8 @@ public enum LogCode {
   NODE_STOPPING(INFO, ALL, "The process has received a signal to stop. Names the signal."),
   NODE_STOPPED(INFO, ALL, "The node has stopped as planned. Gives the reason."),
   NODE_FAILED(ERROR, ALL, "The node cannot start or continue, and exits. Gives the next step."),
+  NODE_ARCHIVE_STARTED(INFO, FEW, "A mainnet node has started the archive of its earlier chains."),
+  NODE_ARCHIVE_STOPPED(WARN, FEW, "That archive does not run. Gives the reason."),
   NODE_UNCLEAN_STOP(WARN, FEW, "The shutdown did not finish. The next start recovers."),
   NODE_UNRESPONSIVE(WARN, FEW, "A disk or an actor of this node does not respond."),
   NODE_ACTOR_FAILED(DEBUG, MANY, "An actor has failed, so the node stops."),

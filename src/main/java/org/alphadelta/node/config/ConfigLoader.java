@@ -31,6 +31,7 @@ public final class ConfigLoader {
    */
   private static final Set<String> FOREIGN_VARIABLES =
       Set.of(
+          "ADN_ARCHIVE",
           "ADN_BUILD",
           "ADN_HOME",
           "ADN_JAVA_OPTS",

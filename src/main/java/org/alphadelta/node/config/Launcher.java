@@ -9,6 +9,16 @@ import java.util.Optional;
  * from a folder next to the script. In a source checkout, it compiles the build first.
  */
 public record Launcher(Path script) {
+  /**
+   * The system property by which the script says that it has chosen the build, not the operator.
+   */
+  public static final String CHOSEN = "adn.build.chosen";
+
+  /** Returns the script that started this process, if it has chosen the build. */
+  public static Optional<Launcher> ofProcessIfItChose() {
+    return ofProcess().filter(script -> Boolean.getBoolean(CHOSEN));
+  }
+
   /** Returns the script that started this process, or empty if it was started another way. */
   public static Optional<Launcher> ofProcess() {
     return Optional.of(Path.of(System.getProperty("adn.launcher", "")))
@@ -16,13 +26,9 @@ public record Launcher(Path script) {
         .map(Launcher::new);
   }
 
-  /**
-   * Checks whether the launcher script can run the mainnet build. Returns empty if it can, because
-   * the mainnet jar exists or can be built from sources. Otherwise returns the path of the missing
-   * jar.
-   */
-  public Optional<Path> findMissingMainnetJar() {
-    return Optional.of(script.resolveSibling("mainnet").resolve("adn.jar"))
+  /** Returns the path of a build's jar, unless the jar exists or can be built from sources. */
+  public Optional<Path> findMissingJar(BuildInfo.Kind build) {
+    return Optional.of(script.resolveSibling(build.label()).resolve("adn.jar"))
         .filter(jar -> !Files.exists(jar) && !Files.exists(script.resolveSibling("pom.xml")));
   }
 }

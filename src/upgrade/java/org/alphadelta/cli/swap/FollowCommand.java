@@ -187,7 +187,7 @@ final class FollowCommand extends AdnCommand {
   }
 
   private String describeMainnetStart() {
-    return "Unless a service does so, start it with 'ADN_BUILD=mainnet adn start --home "
+    return "If it does not run, unset ADN_BUILD and start it with 'adn start --home "
         + ShellWord.quote(home.path())
         + "'.";
   }

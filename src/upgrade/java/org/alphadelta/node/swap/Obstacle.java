@@ -15,6 +15,7 @@ import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
 import org.alphadelta.core.codec.FieldType;
 import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.swap.ChainSwapEvent.Blocked;
 import org.alphadelta.protocol.genesis.AccountsRoot;
@@ -242,7 +243,7 @@ public record Obstacle(
       Predicate<NetworkId> runs, Optional<Launcher> launcher, GenesisPairId target) {
     return Upgrade.isMainnetHandover(target)
         ? launcher
-            .flatMap(Launcher::findMissingMainnetJar)
+            .flatMap(script -> script.findMissingJar(BuildInfo.Kind.MAINNET))
             .map(
                 jar ->
                     of(

@@ -1,0 +1,202 @@
+package org.alphadelta.app;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.config.BuildInfo;
+import org.alphadelta.node.config.Launcher;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+
+/**
+ * Runs the archive of a mainnet home as a child process, and restarts it after a failure. Nothing
+ * that happens to the archive or its volume holds up the node. The child ends when its input does,
+ * so it does not outlive a node that is killed.
+ */
+final class ArchiveKeeper {
+  static final String END_WITH_INPUT = "--end-with-input";
+
+  private static final String VARIABLE = "ADN_ARCHIVE";
+  private static final Pattern PORTS = Pattern.compile("(\\d{1,5}) +(\\d{1,5})");
+  private static final int MAX_PORT = 65_535;
+  private static final Duration PAUSE = Duration.ofSeconds(15);
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
+
+  /** Somebody has stopped the archive, or the next start would fail in the same way. */
+  private static final Set<Integer> FINAL_CODES =
+      Set.of(
+          ExitCode.DONE,
+          ExitCode.USAGE,
+          ExitCode.SAFETY_STOP,
+          ExitCode.WRONG_BUILD,
+          StopSignal.SIGINT.exitCode(),
+          StopSignal.SIGTERM.exitCode());
+
+  private final Launcher launcher;
+  private final NodeConfig config;
+  private final HomeLayout archive;
+  private final int peerPort;
+  private final int restPort;
+  private Optional<Process> child = Optional.empty();
+  private boolean isEnding;
+
+  private ArchiveKeeper(Launcher launcher, NodeConfig config, int peerPort, int restPort) {
+    this.launcher = launcher;
+    this.config = config;
+    this.archive = config.home().archive();
+    this.peerPort = peerPort;
+    this.restPort = restPort;
+  }
+
+  /**
+   * Returns empty if the operator runs the archive, or wants none, or if its build is not
+   * installed. Fails with exit code 2 if {@value #VARIABLE} is malformed.
+   */
+  static Optional<ArchiveKeeper> plan(NodeConfig config, Map<String, String> environment) {
+    String given = environment.getOrDefault(VARIABLE, "").strip();
+    if (given.equals("no")) {
+      return Optional.empty();
+    }
+    Matcher ports = PORTS.matcher(given.isEmpty() ? "4131 4181" : given);
+    if (!ports.matches() || Math.max(port(ports, 1), port(ports, 2)) > MAX_PORT) {
+      throw OperatorError.usage(
+          VARIABLE, "'" + given + "'", "a peer port and a REST port, such as '4131 4181', or 'no'");
+    }
+    return Launcher.ofProcessIfItChose()
+        .filter(script -> script.findMissingJar(BuildInfo.Kind.NETWORK_UPGRADES).isEmpty())
+        .map(script -> new ArchiveKeeper(script, config, port(ports, 1), port(ports, 2)));
+  }
+
+  private static int port(Matcher ports, int group) {
+    return Integer.parseInt(ports.group(group));
+  }
+
+  /** Makes this process, which is such a child, stop in order when its parent has gone. */
+  static void exitWhenInputEnds() {
+    Runnable watch =
+        () -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+          } catch (IOException broken) {
+            // That is an end too.
+          }
+          System.exit(ExitCode.DONE);
+        };
+    Thread.ofPlatform().daemon().name("parent").start(watch);
+  }
+
+  /** Starts the archive in the background, if the home has one that serves anything. */
+  void start() {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::stopChild, "stop-archive"));
+    Thread.ofPlatform().daemon().name("archive").start(this::keepRunning);
+  }
+
+  private void keepRunning() {
+    String told = "";
+    try {
+      while (hasChains()) {
+        // Several nodes of one machine take turns, because peers try only one port.
+        Optional<String> problem =
+            PortCheck.isFree(BindHosts.forPeers(config), peerPort)
+                ? runChild()
+                : Optional.of("port " + peerPort + " is taken");
+        if (problem.isEmpty()) {
+          return;
+        }
+        if (!problem.get().equals(told)) {
+          told = problem.get();
+          warn("the archive does not run, and is tried again every 15 s: " + told);
+        }
+        Thread.sleep(PAUSE);
+      }
+    } catch (IOException | InterruptedException | RuntimeException failure) {
+      warn("the archive cannot be started: " + failure.getMessage());
+    }
+  }
+
+  private boolean hasChains() {
+    return Files.exists(archive.currentPairFile())
+        && archive.pairNamesWithBlocks(new ReadOnlyDisk()).stream()
+            .anyMatch(name -> Files.isDirectory(archive.chains().resolve(name)));
+  }
+
+  /** Runs the archive until it ends. Returns why it did, if another start may help. */
+  private Optional<String> runChild() throws IOException, InterruptedException {
+    Optional<Process> started = startChild();
+    if (started.isEmpty()) {
+      return Optional.empty();
+    }
+    String lastLine;
+    // The archive keeps its log in its own home.
+    try (BufferedReader output = started.get().inputReader(StandardCharsets.UTF_8)) {
+      lastLine = output.lines().reduce("", (earlier, later) -> later);
+    }
+    int code = started.get().waitFor();
+    String reason = "it has ended with exit code " + code + ", after this line: " + lastLine;
+    if (!FINAL_CODES.contains(code)) {
+      return Optional.of("it has ended with exit code " + code + "; see " + archive.recentLog());
+    }
+    warn("the archive stays stopped until this node starts again, because " + reason);
+    return Optional.empty();
+  }
+
+  private synchronized Optional<Process> startChild() throws IOException {
+    if (isEnding) {
+      return Optional.empty();
+    }
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                List.of(
+                    launcher.script().toString(),
+                    "start",
+                    "--archive",
+                    END_WITH_INPUT,
+                    "--home=" + archive.root()))
+            .redirectErrorStream(true);
+    builder.environment().put("ADN_P2P_PORT", String.valueOf(peerPort));
+    builder.environment().put("ADN_REST_PORT", String.valueOf(restPort));
+    builder.environment().put("ADN_ADMIN_PORT", "0");
+    child = Optional.of(builder.start());
+    LogCode.NODE_ARCHIVE_STARTED.log(
+        "the archive serves the earlier chains as process {}, on ports {} and {}; its log is {}",
+        child.get().pid(),
+        peerPort,
+        restPort,
+        archive.recentLog());
+    return child;
+  }
+
+  private synchronized void warn(String message) {
+    if (!isEnding && StopSignal.received().isEmpty()) {
+      LogCode.NODE_ARCHIVE_STOPPED.log("{}", message);
+    }
+  }
+
+  private synchronized void stopChild() {
+    isEnding = true;
+    try {
+      if (child.isPresent()) {
+        child.get().toHandle().destroy();
+        if (!child.get().waitFor(STOP_PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+          child.get().destroyForcibly();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
