@@ -68,6 +68,7 @@ public final class EtcdJoin {
       List<Member> working = admin.requireWorking(found);
       Member through = working.getFirst();
       if (working.stream().noneMatch(this::hasOwnAddress)) {
+        requireFolderUnused(working);
         if (found.members().stream().noneMatch(this::isOwnLearner)) {
           addLearner(through, choosePredecessors(found, working, confirmation));
         }
@@ -87,6 +88,23 @@ public final class EtcdJoin {
 
   private boolean hasOwnAddress(Member member) {
     return member.peerUrls().contains(own.peerUrl());
+  }
+
+  /** A host name fits every host, so nothing else notices that {@code --out} was forgotten. */
+  private void requireFolderUnused(List<Member> working) {
+    Optional<EtcdSetup.Member> user =
+        folder
+            .findMember()
+            .filter(
+                there ->
+                    working.stream().anyMatch(one -> one.peerUrls().contains(there.peerUrl())));
+    if (user.isPresent()) {
+      throw OperatorError.no(
+          folder.root()
+              + " belongs to member "
+              + user.get().name()
+              + ", which works. For a member on another host, give --out with a folder of its own. To move this one, stop it first.");
+    }
   }
 
   /** Returns whether an interrupted call has added this learner, and it has lost no data since. */

@@ -72,6 +72,29 @@ class EtcdMembersIT {
   }
 
   @Test
+  void aJoinLeavesTheFolderOfAWorkingMemberAlone() throws Exception {
+    hosts.form("m1");
+    Path settings = hosts.home("m1").resolve("etcd/etcd.yml");
+    String before = Files.readString(settings);
+    String join = "join --yes --member %s";
+
+    Cli.Outcome first = hosts.run("m1", join + " --wait 0", hosts.member("w"));
+    assertThat(hosts.home("m1").resolve("etcd/data/member/wal")).isNotEmptyDirectory();
+    first.isRefused(ExitCode.NO, "--out");
+
+    Path witness = directory.resolve("witness");
+    hosts
+        .run("m1", join + " --wait 0 --out %s", hosts.member("w"), witness)
+        .exitsWith(ExitCode.CANNOT_TELL);
+    hosts.startIn("w", witness);
+    EtcdHosts.await(
+        "the learner",
+        () -> hosts.list("m1").members().stream().anyMatch(one -> one.name().equals("w")));
+    hosts.run("m1", "join --member %s", hosts.member("w")).isRefused(ExitCode.NO, "--out");
+    assertThat(settings).hasContent(before);
+  }
+
+  @Test
   void eachFoundingHasItsOwnIdAndCannotBeRepeatedByAStart() throws Exception {
     hosts.form("m1");
     MemberList first = hosts.list("m1");
