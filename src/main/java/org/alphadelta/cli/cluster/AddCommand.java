@@ -115,7 +115,7 @@ final class AddCommand extends AdnCommand {
   private void createSibling(ClusterSetup setup, ListenAddress address)
       throws IOException, ConfigException, KeyFileException {
     Optional<MachineAddress> replaced = setup.findSibling(machine);
-    if (replaced.isPresent() != replaces) {
+    if ((replaced.isPresent() || setup.hasSiblingSigner(machine)) != replaces) {
       throw OperatorError.usage(
           replaces
               ? "No other machine is named '"
@@ -123,7 +123,7 @@ final class AddCommand extends AdnCommand {
                   + "'. Check the name, or leave out --replace."
               : "The cluster has a machine "
                   + machine
-                  + " already. Choose another name, or add --replace if its home is lost.");
+                  + " already. Choose another name, add --peer to list it in this home, or add --replace if its home is lost.");
     }
     NodeConfig added =
         setup.createSibling(

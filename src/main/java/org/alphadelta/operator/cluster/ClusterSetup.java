@@ -228,6 +228,13 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
     return config.siblings().stream().filter(one -> one.name().equals(name)).findFirst();
   }
 
+  /** Returns whether etcd lists another machine's signer, of which this home may not have heard. */
+  public boolean hasSiblingSigner(String name) {
+    return config.hasBuiltInSigner()
+        && !name.equals(config.requireOwnMachine().name())
+        && builtInSigner().readState().lists(name);
+  }
+
   /** Returns a machine's entry in the {@code adn.p2p.peers} of its siblings. */
   public static PeerAddress peerAddressOf(NodeConfig machine) {
     MachineAddress own = machine.requireOwnMachine();

@@ -95,6 +95,19 @@ class EtcdMembersIT {
   }
 
   @Test
+  void aMachineThatThisHomeHasNotHeardOfIsReplacedOnlyOnRequest() throws Exception {
+    hosts.form("m1", "m2", "m3");
+    Path moved = Files.move(hosts.home("m3"), directory.resolve("moved"));
+
+    Cli.Outcome again = hosts.add("m2", "m3", "");
+
+    cli.type("signer status --home %s", moved).exitsWith(0);
+    again.isRefused(ExitCode.USAGE, "--peer");
+    hosts.add("m2", "m3", " --replace").exitsWith(0);
+    cli.type("signer status --home %s", moved).exitsWith(ExitCode.NOT_READY);
+  }
+
+  @Test
   void eachFoundingHasItsOwnIdAndCannotBeRepeatedByAStart() throws Exception {
     hosts.form("m1");
     MemberList first = hosts.list("m1");
