@@ -17,6 +17,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
+import org.alphadelta.storage.disk.FormatFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -261,6 +262,28 @@ class EtcdMembersIT {
     hosts.join("s3");
 
     assertThat(hosts.list("s3").voters()).hasSize(3);
+  }
+
+  @Test
+  @Tag("full")
+  void aSharedSignerAsksBeforeItReplacesAnotherOrRecovers() throws Exception {
+    Path own = hosts.home("s1");
+    cli.type("signer init --network devnet --home %s", own).exitsWith(0);
+    String add = "signer add s2 --home %s --out %s";
+    cli.type(add + " --member %s", own, hosts.home("s2"), hosts.member("s1")).exitsWith(0);
+    hosts.start("s1");
+    hosts.awaitWorking("s1");
+    String status = "signer status --home %s";
+
+    new Cli().answering("no").type(add, own, hosts.home("again")).exitsWith(ExitCode.NOT_CONFIRMED);
+    cli.type(status, hosts.home("s2")).exitsWith(0);
+    new Cli().answering("yes").type(add, own, hosts.home("again")).exitsWith(0);
+    cli.type(status, hosts.home("s2")).exitsWith(ExitCode.NOT_READY);
+
+    Path format = Files.writeString(own.resolve("format"), "7\n");
+    Cli.Outcome asked = cli.type("signer recover --new-key --home %s", own);
+    assertThat(asked.exitsWith(ExitCode.NOT_CONFIRMED).err()).contains("only cut off");
+    assertThat(format).hasContent(String.valueOf(FormatFile.CURRENT));
   }
 
   @Test
