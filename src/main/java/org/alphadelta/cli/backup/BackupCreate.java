@@ -82,7 +82,7 @@ final class BackupCreate extends AdnCommand {
       AdminAccess.authorizeCaller(
           existing, shell(), Scope.GOVERN); // it hands the validator to another home
     }
-    HomeVolumes.find(existing).requirePresent();
+    HomeVolumes.requireWithArchive(existing);
     SigningHold.of(existing).requireRestoreFinished();
     requireNewDirectory();
     NodeConfig config = HomeFiles.loadConfig(existing, context());

@@ -54,7 +54,7 @@ public record RestoreTarget(HomeLayout home, Optional<NetworkId> network) {
    * with 11 for a home of another version.
    */
   public static void requireHomeOrNew(HomeLayout home) {
-    HomeVolumes.find(home).requirePresent();
+    HomeVolumes.requireWithArchive(home);
     Disk disk = new FileDisk();
     if (FileStatus.isRegularFile(home.root())) {
       throw OperatorError.usage(home.root() + " is a file. Choose a new or empty directory.");

@@ -87,6 +87,13 @@ public final class HomeVolumes {
     walk(new HomeLayout(folder), true).requirePresent();
   }
 
+  /** Fails with exit code 13 if a volume is absent, even the archive's, which no start awaits. */
+  public static void requireWithArchive(HomeLayout home) {
+    HomeVolumes found = find(home);
+    found.noteEntry(home.archive().root(), new HashSet<>());
+    found.requirePresent();
+  }
+
   private static HomeVolumes walk(HomeLayout home, boolean isWhole) {
     HomeVolumes found = new HomeVolumes(home, isWhole);
     Set<Object> seen = new HashSet<>();

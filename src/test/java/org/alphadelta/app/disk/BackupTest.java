@@ -103,6 +103,20 @@ class BackupTest extends BackupScene {
   }
 
   @Test
+  void anArchiveWhoseVolumeIsAwayStopsABackupAndARestore() throws IOException {
+    addTable();
+    backUp();
+    Path share = directory.resolve("unmounted");
+    Files.move(old.resolve("archive"), directory.resolve("share"));
+    Files.createSymbolicLink(old.resolve("archive"), share);
+
+    cli.type("backup create %s --home %s", directory.resolve("second"), old)
+        .isRefused(ExitCode.NOT_READY, share.toString());
+    restore(backup, old).isRefused(ExitCode.NOT_READY, share.toString());
+    assertThat(isHeld(old)).isFalse();
+  }
+
+  @Test
   void aRestoredHomeSignsNothingUntilItIsRecovered() throws IOException {
     backUp();
     Files.createDirectories(fresh);
