@@ -17,6 +17,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
+import org.alphadelta.storage.disk.FormatFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +70,42 @@ class EtcdMembersIT {
     assertThat(idOf("m3")).isNotEqualTo(formerId);
     assertThat(new StateSharing(SignerHome.locate(hosts.home("m1"))).inspectEtcd().healthy())
         .isEqualTo(3);
+  }
+
+  @Test
+  void aJoinLeavesTheFolderOfAWorkingMemberAlone() throws Exception {
+    hosts.form("m1");
+    Path settings = hosts.home("m1").resolve("etcd/etcd.yml");
+    String before = Files.readString(settings);
+    String join = "join --yes --member %s";
+
+    Cli.Outcome first = hosts.run("m1", join + " --wait 0", hosts.member("w"));
+    assertThat(hosts.home("m1").resolve("etcd/data/member/wal")).isNotEmptyDirectory();
+    first.isRefused(ExitCode.NO, "--out");
+
+    Path witness = directory.resolve("witness");
+    hosts
+        .run("m1", join + " --wait 0 --out %s", hosts.member("w"), witness)
+        .exitsWith(ExitCode.CANNOT_TELL);
+    hosts.startIn("w", witness);
+    EtcdHosts.await(
+        "the learner",
+        () -> hosts.list("m1").members().stream().anyMatch(one -> one.name().equals("w")));
+    hosts.run("m1", "join --member %s", hosts.member("w")).isRefused(ExitCode.NO, "--out");
+    assertThat(settings).hasContent(before);
+  }
+
+  @Test
+  void aMachineThatThisHomeHasNotHeardOfIsReplacedOnlyOnRequest() throws Exception {
+    hosts.form("m1", "m2", "m3");
+    Path moved = Files.move(hosts.home("m3"), directory.resolve("moved"));
+
+    Cli.Outcome again = hosts.add("m2", "m3", "");
+
+    cli.type("signer status --home %s", moved).exitsWith(0);
+    again.isRefused(ExitCode.USAGE, "--peer");
+    hosts.add("m2", "m3", " --replace").exitsWith(0);
+    cli.type("signer status --home %s", moved).exitsWith(ExitCode.NOT_READY);
   }
 
   @Test
@@ -225,6 +262,28 @@ class EtcdMembersIT {
     hosts.join("s3");
 
     assertThat(hosts.list("s3").voters()).hasSize(3);
+  }
+
+  @Test
+  @Tag("full")
+  void aSharedSignerAsksBeforeItReplacesAnotherOrRecovers() throws Exception {
+    Path own = hosts.home("s1");
+    cli.type("signer init --network devnet --home %s", own).exitsWith(0);
+    String add = "signer add s2 --home %s --out %s";
+    cli.type(add + " --member %s", own, hosts.home("s2"), hosts.member("s1")).exitsWith(0);
+    hosts.start("s1");
+    hosts.awaitWorking("s1");
+    String status = "signer status --home %s";
+
+    new Cli().answering("no").type(add, own, hosts.home("again")).exitsWith(ExitCode.NOT_CONFIRMED);
+    cli.type(status, hosts.home("s2")).exitsWith(0);
+    new Cli().answering("yes").type(add, own, hosts.home("again")).exitsWith(0);
+    cli.type(status, hosts.home("s2")).exitsWith(ExitCode.NOT_READY);
+
+    Path format = Files.writeString(own.resolve("format"), "7\n");
+    Cli.Outcome asked = cli.type("signer recover --new-key --home %s", own);
+    assertThat(asked.exitsWith(ExitCode.NOT_CONFIRMED).err()).contains("only cut off");
+    assertThat(format).hasContent(String.valueOf(FormatFile.CURRENT));
   }
 
   @Test
