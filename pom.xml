@@ -90,6 +90,8 @@
     <guava.version>33.8.0-jre</guava.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <pcollections.version>5.0.0</pcollections.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <commonmark.version>0.33.0</commonmark.version>
     <lit-html.version>3.3.2</lit-html.version>
 
@@ -384,6 +386,18 @@
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
       <version>${pcollections.version}</version>
+    </dependency>
+    <!-- Decodes users' files by their byte order mark. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>${commons-io.version}</version>
+    </dependency>
+    <!-- Reads a list of balances from a spreadsheet. -->
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+      <version>${fastcsv.version}</version>
     </dependency>
     <!-- Parses and prints IP addresses without a DNS lookup. LevelDB needs it too. -->
     <dependency>

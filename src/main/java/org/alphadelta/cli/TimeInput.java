@@ -3,7 +3,7 @@ package org.alphadelta.cli;
 import com.google.common.primitives.Ints;
 import java.time.Duration;
 import org.alphadelta.core.Digits;
-import org.alphadelta.operator.access.DurationInput;
+import org.alphadelta.core.DurationInput;
 import org.alphadelta.operator.founding.BlockPeriod;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.alphadelta.core.DurationInput;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.operator.access.DurationInput;
 
 /**
  * Reads a point in time in the forms that journalctl takes; see systemd.time(7).
@@ -47,11 +47,31 @@ public record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String
    * Parses a time or an age into Unix milliseconds. {@code notes} is told the zone of a local time.
    */
   public static long parseFromNow(String option, String text, Consumer<String> notes) {
+    return ofMachine(notes).parseMillis(option, text);
+  }
+
+  /**
+   * Like {@link #parseFromNow}, for an option that names a later time: {@code 2d} is in two days.
+   */
+  public static long parseLaterTime(String option, String text, Consumer<String> notes) {
+    boolean isBare = DurationInput.parse(normalize(text)).isPresent();
+    return ofMachine(notes).parseMillis(option, isBare ? "+" + text.strip() : text);
+  }
+
+  private static TypedTime ofMachine(Consumer<String> notes) {
     return new TypedTime(
-            Instant.ofEpochMilli(System.currentTimeMillis()),
-            LocalZone.find(Optional.ofNullable(System.getenv("TZ")), Path.of("/etc/localtime")),
-            notes)
-        .parseMillis(option, text);
+        Instant.ofEpochMilli(System.currentTimeMillis()),
+        LocalZone.find(Optional.ofNullable(System.getenv("TZ")), Path.of("/etc/localtime")),
+        notes);
+  }
+
+  /** Case matters only in one place: 1M is a month, and 1m a minute. */
+  private static String normalize(String typed) {
+    return typed
+        .strip()
+        .replaceAll(" +", " ")
+        .replaceAll("(?<=[0-9] ?)M(?![a-zA-Z])", "month")
+        .toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -60,13 +80,7 @@ public record TypedTime(Instant now, Optional<ZoneId> localZone, Consumer<String
    * @throws OperatorError with exit code 2 unless the text names exactly one moment
    */
   long parseMillis(String option, String typed) {
-    // Case matters only in one place: 1M is a month, and 1m a minute.
-    String text =
-        typed
-            .strip()
-            .replaceAll(" +", " ")
-            .replaceAll("(?<=[0-9] ?)M(?![a-zA-Z])", "month")
-            .toLowerCase(Locale.ROOT);
+    String text = normalize(typed);
     String subject = option + ": '" + typed + "'";
     try {
       return Math.max(

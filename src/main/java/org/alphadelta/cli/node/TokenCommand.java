@@ -3,7 +3,6 @@ package org.alphadelta.cli.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Joiner;
 import java.io.IOException;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.Table;
+import org.alphadelta.cli.journal.TypedTime;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
@@ -28,7 +28,6 @@ import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.AccessApi.TokenRequestJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.operator.access.AdminAccess;
-import org.alphadelta.operator.access.DurationInput;
 import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
@@ -112,21 +111,14 @@ public final class TokenCommand extends CommandGroup {
                       "--scope: '" + text + "' is no scope. Use read, pay, operate or govern."));
     }
 
-    private static Instant parseExpiry(String text) {
-      Instant now = Instant.now();
-      try {
-        Instant end = DurationInput.parse(text).map(now::plus).orElseGet(() -> Instant.parse(text));
-        if (!end.isAfter(now)) {
-          throw OperatorError.usage(
-              "--expires: '" + text + "' is not in the future. Give a later time.");
-        }
-        return end;
-      } catch (DateTimeException malformed) {
+    private Instant parseExpiry(String text) {
+      Instant end =
+          Instant.ofEpochMilli(TypedTime.parseLaterTime("--expires", text, this::printNote));
+      if (!end.isAfter(Instant.now())) {
         throw OperatorError.usage(
-            "--expires: '"
-                + text
-                + "' is no time. Use a form such as 12h, 90d or 2030-01-31T12:00:00Z.");
+            "--expires: '" + text + "' is not in the future. Give a later time.");
       }
+      return end;
     }
 
     @Override
@@ -139,7 +131,7 @@ public final class TokenCommand extends CommandGroup {
               requireValidName(name),
               Optional.of(readOnly),
               Optional.of(Json.mapList(scopes, Create::parseScope)).filter(all -> !all.isEmpty()),
-              expires.map(Create::parseExpiry).map(Instant::toString));
+              expires.map(this::parseExpiry).map(Instant::toString));
       JsonNode created = AdminAccess.adminClient(home.path(), shell()).post(PATH, request);
       print(Json.read(created, NewTokenJson.class).token(), created);
       if (!readOnly && scopes.isEmpty()) {

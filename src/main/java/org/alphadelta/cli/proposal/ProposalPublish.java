@@ -111,7 +111,7 @@ final class ProposalPublish extends AdnCommand {
     if (secretFile.isEmpty()) {
       return Optional.empty();
     }
-    String text = InputFile.readBytes(secretFile.get(), MAX_SECRET_BYTES).utf8();
+    String text = InputFile.readText(secretFile.get(), MAX_SECRET_BYTES);
     return Optional.of(text.lines().findFirst().orElse("").strip());
   }
 

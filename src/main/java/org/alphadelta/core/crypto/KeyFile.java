@@ -2,7 +2,6 @@ package org.alphadelta.core.crypto;
 
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UserText;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 
@@ -29,7 +29,7 @@ public final class KeyFile {
   private static final String PEM_TYPE = "ENCRYPTED PRIVATE KEY";
   private static final String PLAIN_PEM_TYPE = "PRIVATE KEY";
   static final String PUBLIC_KEY_LINE = "Ed25519 public key: ";
-  private static final long MAX_FILE_BYTES = 16 * 1024;
+  private static final int MAX_FILE_BYTES = 16 * 1024;
 
   private KeyFile() {}
 
@@ -163,12 +163,11 @@ public final class KeyFile {
 
   private static String readText(Path file) throws KeyFileException {
     try {
-      long size = Files.size(file);
-      if (size > MAX_FILE_BYTES) {
-        throw KeyFileException.notEncryptedPem(file, "a file of " + size + " bytes");
-      }
+      String text = UserText.read(file, MAX_FILE_BYTES);
       SecretFile.requirePrivate(file);
-      return Files.readString(file, StandardCharsets.ISO_8859_1);
+      return text;
+    } catch (UserText.TooLarge e) {
+      throw KeyFileException.notEncryptedPem(file, "more than " + MAX_FILE_BYTES + " bytes");
     } catch (IOException e) {
       throw KeyFileException.unreadable(file, e, "an encrypted key file");
     }

@@ -4,9 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -32,6 +30,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.UserText;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.openssl.PEMEncryptedKeyPair;
@@ -253,9 +252,12 @@ public record PemTls(SSLContext context, Hash fingerprint, Instant expiry) {
   }
 
   private static String readText(Source source) {
-    try (InputStream in = Files.newInputStream(source.file())) {
-      return new String(in.readNBytes(MAX_FILE_BYTES), StandardCharsets.UTF_8)
-          .replace("\uFEFF", ""); // some editors begin a file with a byte order mark
+    try {
+      // A chain that was joined from files has their byte order marks in the middle.
+      return UserText.read(source.file(), MAX_FILE_BYTES).replace("\uFEFF", "");
+    } catch (UserText.TooLarge e) {
+      throw source.error(
+          "has more than " + MAX_FILE_BYTES + " bytes. Give the path of a PEM file.");
     } catch (NoSuchFileException e) {
       throw source.error("does not exist. Give the path of a PEM file.").causedBy(e);
     } catch (AccessDeniedException e) {

@@ -3,13 +3,12 @@ package org.alphadelta.core.crypto;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.UserText;
 
 /**
  * The file that stands in for a key file whose private keys are at a remote signer, or may be
@@ -20,7 +19,7 @@ public final class PublicKeyFile {
   /** The most keys in a file. A validator gains one with each rotation. */
   public static final int MAX_KEYS = 256;
 
-  private static final int MAX_BYTES = 128 * MAX_KEYS;
+  private static final int MAX_BYTES = 256 * MAX_KEYS;
   private static final String EXPECTED =
       "lines of '" + KeyFile.PUBLIC_KEY_LINE + "<64 hex digits>'";
 
@@ -49,11 +48,11 @@ public final class PublicKeyFile {
   public static List<PublicKey> read(Path file) throws KeyFileException {
     try {
       List<String> lines =
-          Files.size(file) > MAX_BYTES
-              ? List.of()
-              : Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-                  .filter(line -> !line.isBlank())
-                  .toList();
+          UserText.read(file, MAX_BYTES)
+              .lines()
+              .map(String::strip)
+              .filter(line -> !line.isEmpty())
+              .toList();
       if (lines.isEmpty()
           || !lines.stream().allMatch(line -> line.startsWith(KeyFile.PUBLIC_KEY_LINE))) {
         throw KeyFileException.unusable(file, "other text", EXPECTED);
@@ -65,6 +64,8 @@ public final class PublicKeyFile {
     } catch (IllegalArgumentException e) {
       throw KeyFileException.unusable(file, "a malformed key", EXPECTED);
 
+    } catch (UserText.TooLarge e) {
+      throw KeyFileException.unusable(file, "more than " + MAX_BYTES + " bytes", EXPECTED);
     } catch (IOException e) {
       throw KeyFileException.unreadable(file, e, EXPECTED);
     }

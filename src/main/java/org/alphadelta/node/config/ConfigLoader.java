@@ -3,6 +3,7 @@ package org.alphadelta.node.config;
 import com.google.common.collect.Maps;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigRenderOptions;
@@ -18,6 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.alphadelta.core.Hocon;
+import org.alphadelta.core.UserText;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 
@@ -38,8 +41,6 @@ public final class ConfigLoader {
           "ADN_SIGNER_PIN",
           "ADN_TOKEN",
           "ADN_TOKEN_FILE");
-
-  private static final long MAX_BYTES = 1 << 20;
 
   private final List<Setting<?>> known = ConfigKeys.ALL;
   private final List<ConfigProblem> problems = new ArrayList<>();
@@ -76,7 +77,7 @@ public final class ConfigLoader {
   public static NodeConfig loadFromText(HomeLayout home, String text) throws ConfigException {
     ConfigLoader loader = new ConfigLoader();
     Map<String, Raw> raw = new TreeMap<>();
-    loader.parse(raw, "command line", () -> ConfigFile.parse(text, "command line"));
+    loader.parse(raw, "command line", () -> Hocon.parse(text, "command line"));
     return loader.buildConfig(home, raw, Map.of(), Map.of());
   }
 
@@ -150,24 +151,25 @@ public final class ConfigLoader {
       unreadable = true;
       return;
     }
-    if (file.toFile().length() > MAX_BYTES) {
-      addProblem(
-          file.toString(),
-          "more than " + MAX_BYTES + " bytes",
-          "a smaller configuration file",
-          "home");
-      unreadable = true;
-      return;
-    }
     parse(raw, file.toString(), () -> ConfigFile.parse(file));
   }
 
   private void parse(Map<String, Raw> raw, String source, Supplier<Config> parser) {
     try {
       collectKeys("", parser.get().root(), raw);
-    } catch (ConfigFile.Refused e) {
+    } catch (Hocon.Refused e) {
       unreadable = true;
-      problems.add(e.problem(source));
+      addProblem("syntax", e.found(), e.expected(), source);
+    } catch (com.typesafe.config.ConfigException.IO e) {
+      unreadable = true;
+      boolean isLarge = e.getCause() instanceof UserText.TooLarge;
+      addProblem(
+          isLarge ? e.origin().description() : "syntax",
+          isLarge
+              ? "more than " + Hocon.MAX_BYTES + " bytes"
+              : "no readable " + e.origin().description(),
+          isLarge ? "a smaller configuration file" : "the file that the configuration includes",
+          source);
     } catch (com.typesafe.config.ConfigException e) {
       unreadable = true;
       String where = e.origin() == null ? source : formatOrigin(e.origin());
@@ -182,7 +184,11 @@ public final class ConfigLoader {
       ConfigValue value = entry.getValue();
       String origin = formatOrigin(value.origin());
       if (isKnown(key) || ClusterKeys.RETIRED.contains(key)) {
-        raw.put(key, new Raw(unwrap(value), value.render(ConfigRenderOptions.concise()), origin));
+        String shown =
+            value.valueType() == ConfigValueType.NUMBER
+                ? Hocon.textOf(value)
+                : value.render(ConfigRenderOptions.concise());
+        raw.put(key, new Raw(unwrap(value), shown, origin));
       } else if (isSection(key)) {
         if (value instanceof ConfigObject section) {
           collectKeys(key + ".", section, raw);
@@ -316,7 +322,12 @@ public final class ConfigLoader {
   }
 
   private static Object unwrap(ConfigValue value) {
-    return value.valueType() == ConfigValueType.NULL ? new NoValue() : value.unwrapped();
+    return switch (value.valueType()) {
+      case NULL -> new NoValue();
+      case NUMBER -> Hocon.textOf(value);
+      case LIST -> ((ConfigList) value).stream().map(ConfigLoader::unwrap).toList();
+      default -> value.unwrapped();
+    };
   }
 
   /**
@@ -350,9 +361,9 @@ public final class ConfigLoader {
   }
 
   private static String formatOrigin(ConfigOrigin origin) {
-    String file = origin.filename();
-    if (file == null) {
-      return "command line";
+    String file = origin.withLineNumber(-1).description();
+    if (file.equals("command line")) {
+      return file;
     }
     return origin.lineNumber() > 0 ? file + ":" + origin.lineNumber() : file;
   }

@@ -2,7 +2,6 @@ package org.alphadelta.node.config;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
-import com.typesafe.config.parser.ConfigDocumentFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Hocon;
 import org.alphadelta.core.Secrets;
+import org.alphadelta.core.UserText;
 import org.alphadelta.node.ipfs.IpfsUrl;
 import org.alphadelta.storage.disk.HomeLayout;
 
@@ -36,7 +38,7 @@ public final class ConfigSecrets {
    * and in overridden values are masked. A file without credentials stays as it is.
    */
   public static byte[] removeFrom(byte[] file) {
-    String text = new String(file, StandardCharsets.UTF_8);
+    String text = UserText.decode(Bytes.of(file));
     String cleaned = Secrets.maskUrls(withBareGateways(text));
     return cleaned.equals(text) ? file : cleaned.getBytes(StandardCharsets.UTF_8);
   }
@@ -47,7 +49,7 @@ public final class ConfigSecrets {
     files.addAll(ConfigLoader.listIncludes(home));
     Map<Path, List<String>> removed = new LinkedHashMap<>();
     for (Path file : files.stream().filter(Files::isReadable).toList()) {
-      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      String text = UserText.read(file, Hocon.MAX_BYTES);
       List<String> lacking =
           readGateways(text).stream()
               .filter(url -> text.lines().anyMatch((REMINDER + url)::equals))
@@ -81,9 +83,8 @@ public final class ConfigSecrets {
     text.lines().forEach(reminders::remove);
     StringBuilder edited =
         new StringBuilder(
-            ConfigDocumentFactory.parseString(text)
-                .withValueText(KEY, "[" + String.join(", ", quoted) + "]")
-                .render());
+            ConfigFile.edit(
+                text, file -> file.withValueText(KEY, "[" + String.join(", ", quoted) + "]")));
     reminders.forEach(line -> edited.append('\n').append(line).append('\n'));
     return edited.toString();
   }

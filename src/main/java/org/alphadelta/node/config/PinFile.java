@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -20,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.UserText;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
@@ -42,7 +42,7 @@ public final class PinFile {
   private static final Set<String> CHAINS =
       Set.of(ChainKind.ALPHA.label(), ChainKind.DELTA.label());
   private static final Set<String> BLOCK_FIELDS = Set.of("height", "hash", "history", "split");
-  private static final long MAX_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -102,11 +102,7 @@ public final class PinFile {
 
   private Optional<JsonNode> readJson() {
     try {
-      if (Files.size(file) > MAX_BYTES) {
-        addProblem("file", "more than " + MAX_BYTES + " bytes", "a pin file");
-        return Optional.empty();
-      }
-      JsonNode root = JSON.readTree(Files.readAllBytes(file));
+      JsonNode root = JSON.readTree(UserText.read(file, MAX_BYTES));
       if (root.isObject()) {
         return Optional.of(root);
       }
@@ -116,6 +112,8 @@ public final class PinFile {
           "line " + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()),
           "malformed JSON (" + e.getOriginalMessage() + ")",
           "a JSON object");
+    } catch (UserText.TooLarge e) {
+      addProblem("file", "more than " + MAX_BYTES + " bytes", "a pin file");
     } catch (IOException e) {
       addProblem("pin file", "no readable file", "network, generation and governors as JSON");
     }

@@ -2,20 +2,18 @@ package org.alphadelta.node.config;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import com.typesafe.config.ConfigException.BadValue;
-import com.typesafe.config.ConfigFactory;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Digits;
+import org.alphadelta.core.DurationInput;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.node.ipfs.IpfsUrl;
 import org.alphadelta.protocol.wire.Endpoint;
@@ -249,7 +247,6 @@ public record ValueFormat<T>(
   private static Optional<String> scalarText(Object raw) {
     return switch (raw) {
       case String text -> Optional.of(text);
-      case Number number -> Optional.of(number.toString());
       case Boolean bool -> Optional.of(bool.toString());
       default -> Optional.empty();
     };
@@ -262,15 +259,7 @@ public record ValueFormat<T>(
         .map(Digits::toLong);
   }
 
-  /** Parses a HOCON duration, but rejects a number without a unit. */
   private static Optional<Duration> parseDuration(Object raw) {
-    if (!(raw instanceof String text) || !text.trim().matches(".*[a-z]")) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(ConfigFactory.parseMap(Map.of("t", text.trim())).getDuration("t"));
-    } catch (BadValue e) {
-      return Optional.empty();
-    }
+    return scalarText(raw).map(String::trim).flatMap(DurationInput::parse);
   }
 }

@@ -4,16 +4,15 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.primitives.Ints;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.UserText;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.SecretFile;
 import org.alphadelta.node.api.admin.AdminTokens;
@@ -178,10 +177,12 @@ public final class AdminAccess {
   }
 
   private static String readTokenFile(String name) {
-    try (InputStream file = Files.newInputStream(Path.of(name))) {
-      byte[] content = file.readNBytes(MAX_FILE_BYTES);
+    try {
+      String text = UserText.read(Path.of(name), MAX_FILE_BYTES);
       SecretFile.requirePrivate(Path.of(name));
-      return new String(content, StandardCharsets.US_ASCII);
+      return text;
+    } catch (UserText.TooLarge large) {
+      throw OperatorError.usage(TOKEN_FILE + " names a file that is too large for a token.");
     } catch (KeyFileException open) {
       throw OperatorErrors.of(open);
     } catch (IOException | InvalidPathException unreadable) {

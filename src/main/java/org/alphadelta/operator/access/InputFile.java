@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.UserText;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
@@ -39,24 +40,23 @@ public final class InputFile {
     return pair;
   }
 
+  /** Reads a text file like {@link #readBytes}. */
+  public static String readText(Path file, int maxBytes) throws IOException {
+    return UserText.decode(readBytes(file, maxBytes));
+  }
+
   /**
-   * Reads a whole file, or standard input for {@code -}. Fails with exit code 3 if it has more than
-   * {@code cap} bytes.
+   * Reads a whole file, or standard input for {@code -}. Fails with exit code 2 if it has more than
+   * {@code maxBytes}.
    */
-  public static Bytes readBytes(Path file, long cap) throws IOException {
+  public static Bytes readBytes(Path file, long maxBytes) throws IOException {
     if (Files.isDirectory(file)) {
       throw OperatorError.usage(file + " is a directory. Give the path of a file.");
     }
-    int limit = (int) Math.min(Integer.MAX_VALUE - 16L, cap);
     try (InputStream in = file.toString().equals("-") ? System.in : Files.newInputStream(file)) {
-      byte[] content = in.readNBytes(limit + 1);
-      if (content.length > limit) {
-        throw OperatorError.no(
-            lenientFormat(
-                "%s is larger than the limit of %s bytes. Check that it is the right file.",
-                file, limit));
-      }
-      return Bytes.of(content);
+      return UserText.readBytes(in, file, Math.toIntExact(maxBytes));
+    } catch (UserText.TooLarge large) {
+      throw OperatorErrors.of(large);
     }
   }
 }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.UnsafeState;
+import org.alphadelta.core.UserText;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -76,6 +77,7 @@ public final class OperatorErrors {
 
   private static OperatorError translateFileError(Throwable cause, Throwable shown) {
     return switch (cause) {
+      case UserText.TooLarge large -> OperatorError.usage(String.valueOf(large.getMessage()));
       case NoSuchFileException missing ->
           OperatorError.usage(missing.getFile() + ": no such file. Check the path.");
       case AccessDeniedException denied ->

@@ -396,13 +396,12 @@ public record ClusterSetup(NodeConfig config, CommandContext context) {
       }
     }
     // Write the configuration last, because this file marks the directory as a complete home.
-    HomeFiles.createFile(
-        home.config(), EditedConfig.withValuesAtEnd(Files.readString(own.config()), values), false);
+    HomeFiles.createFile(home.config(), EditedConfig.readWith(own, values), false);
   }
 
   private void write(Map<String, String> values) throws IOException {
     requireNotInEnvironment(values.keySet());
-    EditedConfig.write(config.home(), text -> EditedConfig.withValuesAtEnd(text, values));
+    EditedConfig.write(config.home(), values);
   }
 
   private void requireNotInEnvironment(Set<String> keys) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.UserText;
 import org.alphadelta.core.crypto.CertificateAuthority;
 import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.core.crypto.SyncedFiles;
@@ -163,7 +164,8 @@ public record EtcdSetup(Path folder, SecureRandom random) {
     if (!Files.exists(file)) {
       return List.of();
     }
-    List<String> listed = Files.readAllLines(file).stream().map(String::strip).toList();
+    List<String> listed =
+        UserText.read(file, EtcdAccess.MAX_ENDPOINTS_BYTES).lines().map(String::strip).toList();
     return members.stream().filter(one -> !listed.contains(one.endpoint())).toList();
   }
 

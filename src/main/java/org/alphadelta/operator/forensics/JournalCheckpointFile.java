@@ -1,5 +1,6 @@
 package org.alphadelta.operator.forensics;
 
+import com.google.common.base.CharMatcher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import org.alphadelta.storage.disk.HomeLayout;
  * stream. Checks that a journal still matches those hashes.
  */
 final class JournalCheckpointFile {
-  private static final long MAX_BYTES = 64 * 1024;
+  private static final int MAX_BYTES = 4 << 20;
 
   private JournalCheckpointFile() {}
 
@@ -49,10 +50,13 @@ final class JournalCheckpointFile {
 
   /** Returns the file's notes. An operator may append each new checkpoint to one file. */
   private static List<SignedNote> readNotes(Path file) throws IOException {
-    // Editors and mail programs add byte order marks and blanks. No line of a checkpoint has them.
-    String text = InputFile.readBytes(file, MAX_BYTES).utf8().replace("\uFEFF", "");
+    // Files that were joined have a byte order mark in the middle.
     return SignedNote.parse(
-        text.lines().map(String::strip).filter(line -> !line.startsWith("#")).toList());
+        InputFile.readText(file, MAX_BYTES)
+            .lines()
+            .map(CharMatcher.whitespace().or(CharMatcher.is('\uFEFF'))::trimFrom)
+            .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+            .toList());
   }
 
   static List<Finding> compare(Path file, PublicKey key, Journal journal) throws IOException {
@@ -88,7 +92,7 @@ final class JournalCheckpointFile {
     try {
       return JournalStreamCheckpoint.parse(note.text());
     } catch (IllegalArgumentException e) {
-      throw OperatorError.no(
+      throw OperatorError.usage(
           file + " is not a checkpoint file. Create one with 'adn journal checkpoint'.");
     }
   }

@@ -2,7 +2,7 @@ package org.alphadelta.operator.founding;
 
 import java.util.Optional;
 import org.alphadelta.core.Digits;
-import org.alphadelta.operator.access.DurationInput;
+import org.alphadelta.core.DurationInput;
 
 /** A period of a chain as a person gives it: a number of blocks, or a time. */
 @FunctionalInterface

@@ -4,7 +4,6 @@ import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -17,10 +16,10 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.DurationInput;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.node.config.NearestKey;
-import org.alphadelta.operator.access.DurationInput;
 import org.alphadelta.operator.access.InputFile;
 
 /**
@@ -42,9 +41,7 @@ final class FoundingLines {
 
   FoundingLines(Path file) throws IOException {
     this.file = file;
-    String text =
-        new String(InputFile.readBytes(file, MAX_BYTES).toArray(), StandardCharsets.UTF_8)
-            .replaceFirst("^\uFEFF", "");
+    String text = InputFile.readText(file, MAX_BYTES);
     int number = 0;
     for (String line : Splitter.onPattern("\r?\n").split(text)) {
       parseLine(++number, line);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.UserText;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RequestApi.BroadcastRequestJson;
@@ -19,7 +20,7 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
  * canonical bytes, as they are or in hexadecimal.
  */
 public final class SignedFile {
-  private static final long MAX_BYTES = 2L * BlockLimits.MAX_TRANSACTION_BYTES + 1024;
+  private static final long MAX_BYTES = 4L * BlockLimits.MAX_TRANSACTION_BYTES + 4096;
 
   private SignedFile() {}
 
@@ -29,20 +30,21 @@ public final class SignedFile {
         file, Json.write(new BroadcastRequestJson(signed.canonical())).utf8() + "\n", false);
   }
 
-  /** Reads a file, or standard input for {@code -}. Fails with exit code 3 if it is not valid. */
+  /**
+   * Reads a file, or standard input for {@code -}. Fails with exit code 2 if it holds no
+   * transaction, and with 3 if the signature is wrong.
+   */
   public static SignedTransaction read(Path file) throws IOException {
     Bytes content = InputFile.readBytes(file, MAX_BYTES);
     SignedTransaction signed =
         SignedTransaction.CODEC
             .decode(content)
             .toOptional()
-            .or(() -> parseText(content.utf8().strip()))
+            .or(() -> parseText(UserText.decode(content).strip()))
             .orElseThrow(
                 () ->
-                    OperatorError.no(
-                        file
-                            + " is damaged or is not a signed transaction. Create one with 'adn tx"
-                            + " sign'."));
+                    OperatorError.usage(
+                        file + " is not a signed transaction. Create one with 'adn tx sign'."));
     if (!signed.verify(Ed25519.verifier())) {
       throw OperatorError.no(
           file + " has no valid signature of its sender, so it was changed. Sign it again.");

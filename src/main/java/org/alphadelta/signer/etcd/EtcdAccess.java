@@ -14,7 +14,7 @@ import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.FileStatus;
-import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.SettingsFile;
 
 /**
  * A folder with all that a client of etcd needs. The file {@code endpoints} has the URL of one
@@ -27,7 +27,7 @@ public record EtcdAccess(Path folder, List<URI> endpoints) {
   public static final String KEY = "client.key";
 
   private static final int MAX_MEMBERS = 7;
-  private static final int MAX_ENDPOINTS_BYTES = 16 * 1024;
+  public static final int MAX_ENDPOINTS_BYTES = 16 * 1024;
 
   public EtcdAccess {
     endpoints = List.copyOf(endpoints);
@@ -37,14 +37,12 @@ public record EtcdAccess(Path folder, List<URI> endpoints) {
   public static EtcdAccess read(Path folder) {
     Path file = folder.resolve(ENDPOINTS);
     List<URI> endpoints =
-        new ReadOnlyDisk()
-            .read(file, MAX_ENDPOINTS_BYTES)
+        SettingsFile.readIfPresent(file, MAX_ENDPOINTS_BYTES)
             .orElseThrow(
                 () ->
                     OperatorError.usage(
                         file
                             + " does not exist. Give a folder that 'adn cluster etcd' has written."))
-            .utf8()
             .lines()
             .map(String::strip)
             .filter(line -> !line.isEmpty())

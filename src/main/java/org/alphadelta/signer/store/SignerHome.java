@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hocon;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -31,6 +32,7 @@ import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.SettingsFile;
 import org.alphadelta.storage.disk.Volumes;
 import org.alphadelta.storage.signing.FollowedCommittee;
 import org.alphadelta.storage.signing.SigningFolder;
@@ -48,8 +50,6 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
 
   /** The key that identifies the signer to its nodes, relative to the directory. */
   public static final Path LINK_KEY = Path.of("keys", "link.key");
-
-  private static final int MAX_SETTINGS_BYTES = 1024 * 1024;
 
   public static SignerHome of(Path root) {
     return of(new FileDisk(), root);
@@ -78,16 +78,15 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
    * directory has another version's format.
    */
   public SignerSettings readSettings() {
-    Bytes text =
-        new ReadOnlyDisk()
-            .read(settingsFile(), MAX_SETTINGS_BYTES)
+    String text =
+        SettingsFile.readIfPresent(settingsFile(), Hocon.MAX_BYTES)
             .orElseThrow(
                 () ->
                     OperatorError.usage(
                         root
                             + " is not a signer's directory: it has no signer.conf. Check the path, or create one with 'adn signer init'."));
     new FormatFile(layout()).requireReadable();
-    return SignerSettings.parse(settingsFile(), text.utf8());
+    return SignerSettings.parse(settingsFile(), text);
   }
 
   /** Fails with exit code 13 if a signer starts before its directory, keys or state are mounted. */

@@ -1,14 +1,16 @@
 package org.alphadelta.signer.store;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.core.Hocon;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
@@ -60,7 +62,8 @@ public record SignerSettings(
   /** Fails with exit code 2 if the text is malformed. */
   static SignerSettings parse(Path file, String text) {
     try {
-      Config config = ConfigFactory.parseString(text);
+      Config config = Hocon.parse(text, file.toString());
+      requireKnownKeys(config, List.of("network", "keys", "shared-as", "shared-id"));
       return new SignerSettings(
           NetworkId.ofLabel(config.getString("network"))
               .orElseThrow(
@@ -78,7 +81,21 @@ public record SignerSettings(
     }
   }
 
+  private static void requireKnownKeys(Config config, List<String> known) {
+    config
+        .root()
+        .forEach(
+            (name, value) ->
+                checkArgument(
+                    known.contains(name),
+                    "line %s has the unknown key %s. The keys there are %s.",
+                    value.origin().lineNumber(),
+                    name,
+                    String.join(", ", known)));
+  }
+
   private static HeldKey parseKey(Config key) {
+    requireKnownKeys(key, List.of("public-key", "file", "passphrase-file", "uri"));
     HeldKey.Source source =
         key.hasPath("file")
             ? new HeldKey.InFile(Path.of(key.getString("file")), findPath(key, "passphrase-file"))

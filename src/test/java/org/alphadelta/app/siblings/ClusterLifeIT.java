@@ -166,14 +166,11 @@ class ClusterLifeIT {
     assertExit(ExitCode.USAGE, peer, "cluster init --machine v2 --listen 10.0.0.4:1");
     EditedConfig.write(
         new HomeLayout(peer.home()),
-        text ->
-            EditedConfig.withValues(
-                text,
-                Map.of(
-                    ClusterKeys.MACHINE.key(),
-                    "v2",
-                    ClusterKeys.ADDRESSES.key(),
-                    all.getFirst().toString())));
+        Map.of(
+            ClusterKeys.MACHINE.key(),
+            "v2",
+            ClusterKeys.ADDRESSES.key(),
+            all.getFirst().toString()));
     assertExit(ExitCode.USAGE, peer, "start --check");
     assertThat(assertExit(ExitCode.USAGE, peer, "start").err()).hasLineCount(1);
   }
@@ -184,8 +181,7 @@ class ClusterLifeIT {
     assertExit(ExitCode.DONE, first, "start --check");
 
     EditedConfig.write(
-        new HomeLayout(first.home()),
-        text -> EditedConfig.withValues(text, Map.of(ClusterKeys.MACHINE.key(), second.name())));
+        new HomeLayout(first.home()), Map.of(ClusterKeys.MACHINE.key(), second.name()));
 
     assertExit(ExitCode.USAGE, first, "start --check");
   }

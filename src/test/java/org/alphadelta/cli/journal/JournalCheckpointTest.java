@@ -3,6 +3,7 @@ package org.alphadelta.cli.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,6 +66,15 @@ class JournalCheckpointTest {
         .exitsWith(4); // nothing is wrong, but the pins are missing
     new Cli().type(verify, home, note, key.replace("node", "edon")).isRefused(2, "--node-key");
     new Cli().type(verify, home("shorter", began(Streams.NODE)), note, key).exitsWith(3);
+
+    Path saved = directory.resolve("saved");
+    Files.writeString(
+        saved, "\uFEFF" + NOTE.replace("\n", "\r\n") + "\r\n", StandardCharsets.UTF_16LE);
+    assertThat(new Cli().type(verify, home, saved, key))
+        .isEqualTo(new Cli().type(verify, home, note, key));
+    new Cli()
+        .type(verify, home, Files.writeString(saved, "notes"), key)
+        .isRefused(2, "not a checkpoint");
   }
 
   /** Returns a stream of one record, which does not depend on any shared sample. */

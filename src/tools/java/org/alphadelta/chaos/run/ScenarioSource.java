@@ -2,7 +2,6 @@ package org.alphadelta.chaos.run;
 
 import com.google.common.io.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,6 +10,8 @@ import java.util.List;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.UserText;
+import org.alphadelta.operator.access.OperatorErrors;
 
 /**
  * The text of a scenario, from a file or from the scenarios that ship with adn.
@@ -124,9 +125,11 @@ public record ScenarioSource(String name, String text) {
       throw OperatorError.usage(
           file + " is a directory. Give a scenario file, or use 'adn chaos replay' for a run.");
     }
-    try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MAX_BYTES_PER_CHARACTER * (ScenarioLimits.CHARACTERS + 1));
-      return new ScenarioSource(file.toString(), new String(bytes, StandardCharsets.UTF_8));
+    try {
+      int maxBytes = MAX_BYTES_PER_CHARACTER * ScenarioLimits.CHARACTERS;
+      return new ScenarioSource(file.toString(), UserText.read(file, maxBytes));
+    } catch (UserText.TooLarge large) {
+      throw OperatorErrors.of(large);
     } catch (IOException e) {
       throw OperatorError.usage("Cannot read " + file + ". Check its permissions.");
     }

@@ -2,22 +2,13 @@ package org.alphadelta.chaos.scenario.file;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigIncludeContext;
-import com.typesafe.config.ConfigIncluder;
-import com.typesafe.config.ConfigIncluderClasspath;
-import com.typesafe.config.ConfigIncluderFile;
-import com.typesafe.config.ConfigIncluderURL;
-import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigParseOptions;
-import java.io.File;
-import java.net.URL;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
+import org.alphadelta.core.Hocon;
 
 /**
  * Parses the HOCON of a scenario. Includes and substitutions are refused, so that the file alone
@@ -39,24 +30,26 @@ final class ScenarioText {
     }
     List<String> lines = text.lines().toList();
     try {
-      Config config =
-          ConfigFactory.parseString(
-              text, ConfigParseOptions.defaults().setIncluder(new NoIncludes()));
-      if (config.isResolved()) {
-        reportRepeatedLists(lines, problems);
-        return new ScenarioKey("", config.root(), 1, problems);
+      Config config = Hocon.parse(text, "String");
+      reportRepeatedLists(lines, problems);
+      return new ScenarioKey("", config.root(), 1, problems);
+    } catch (Hocon.Refused refused) {
+      switch (refused.feature()) {
+        case SUBSTITUTION ->
+            problems.add(
+                lineOf(SUBSTITUTION, lines),
+                "A scenario cannot use ${...} or +=. Write the value out.");
+        case INCLUDE ->
+            problems.add(
+                lineOf(INCLUDE, lines), "A scenario cannot include files. Copy their text in.");
+        case DEEP_NESTING ->
+            problems.add(1, "The blocks or lists of this file are nested too deeply.");
       }
-      problems.add(
-          lineOf(SUBSTITUTION, lines), "A scenario cannot use ${...} or +=. Write the value out.");
-    } catch (UnsupportedOperationException included) {
-      problems.add(lineOf(INCLUDE, lines), "A scenario cannot include files. Copy their text in.");
     } catch (ConfigException e) {
       String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       problems.add(
           e.origin() == null ? 1 : e.origin().lineNumber(),
           "This is not valid HOCON: " + message.replaceFirst("^String: [\\d-]+: ", ""));
-    } catch (StackOverflowError deep) {
-      problems.add(1, "The blocks or lists of this file are nested too deeply.");
     }
     throw problems.toError();
   }
@@ -74,33 +67,5 @@ final class ScenarioText {
 
   private static int lineOf(Pattern pattern, List<String> lines) {
     return 1 + (int) lines.stream().takeWhile(line -> !pattern.matcher(line).find()).count();
-  }
-
-  private static final class NoIncludes
-      implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
-    @Override
-    public ConfigIncluder withFallback(ConfigIncluder fallback) {
-      return this;
-    }
-
-    @Override
-    public ConfigObject include(ConfigIncludeContext context, String what) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-      throw new UnsupportedOperationException();
-    }
   }
 }

@@ -1,4 +1,4 @@
-package org.alphadelta.operator.access;
+package org.alphadelta.core;
 
 import java.time.Duration;
 import java.util.Map;
@@ -10,10 +10,14 @@ import java.util.regex.Pattern;
 public final class DurationInput {
   private static final Duration YEAR = Duration.ofDays(365).plusHours(6);
 
-  /** The units by the patterns of their names, which are those of systemd.time(7). */
+  /** The units by the patterns of their names, which are those of systemd.time(7) and HOCON. */
   private static final Map<String, Duration> UNITS =
       Map.of(
-          "ms|msec",
+          "ns|nano(second)?s?",
+          Duration.ofNanos(1),
+          "us|micro(second)?s?",
+          Duration.ofNanos(1_000),
+          "ms|msec|milli(second)?s?",
           Duration.ofMillis(1),
           "s|secs?|seconds?",
           Duration.ofSeconds(1),
@@ -30,11 +34,14 @@ public final class DurationInput {
           "y|years?",
           YEAR);
 
-  private static final Pattern PART = Pattern.compile("([0-9]{1,9}(?:[.][0-9]{1,9})?) ?([a-z]+) ?");
+  private static final Pattern PART =
+      Pattern.compile("([0-9]{1,12}(?:[.][0-9]{1,9})?) ?([a-z]+) ?");
   private static final Pattern TIME = Pattern.compile("(" + PART + "){1,6}");
 
   /** A caller can add this to the current time without an overflow. */
   private static final long MAX_MILLIS = Long.MAX_VALUE / 2;
+
+  private static final double NANOS_PER_MILLI = 1e6;
 
   private DurationInput() {}
 
@@ -57,7 +64,7 @@ public final class DurationInput {
       if (unit.isEmpty()) {
         return Optional.empty();
       }
-      millis += Double.parseDouble(part.group(1)) * unit.get().toMillis();
+      millis += Double.parseDouble(part.group(1)) * (unit.get().toNanos() / NANOS_PER_MILLI);
     }
     return millis > (double) MAX_MILLIS
         ? Optional.empty()
