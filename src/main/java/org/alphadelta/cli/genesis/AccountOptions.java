@@ -37,8 +37,8 @@ final class AccountOptions {
       names = "--accounts",
       paramLabel = "FILE",
       description =
-          "File of initial balances, with one ADDRESS=CREDITS per line. Empty lines and "
-              + "comments that start with # are ignored. The accounts are "
+          "File of initial balances: ADDRESS=CREDITS on each line, or CSV with these two columns. "
+              + "Empty rows, a header and comments that start with # are ignored. The accounts are "
               + "written to DIR/state, and the genesis holds only their Merkle root and count.")
   private Optional<Path> file = Optional.empty();
 
@@ -91,7 +91,7 @@ final class AccountOptions {
     long sum = 0;
     for (String text : accounts) {
       parsed.add(AccountsFile.parse(networkOfAddresses(network), "--account", text));
-      sum = AccountsFile.addBalance(sum, parsed.getLast(), "--account " + text);
+      sum = AccountsFile.addBalance(sum, parsed.getLast(), () -> "--account " + text);
     }
     return parsed;
   }

@@ -69,7 +69,8 @@ final class GenesisCreate extends AdnCommand {
     HomeFiles.requireAbsentOrEmpty(out);
     Lineage place = lineage.read(context());
     try (NewGenesis genesis =
-        content.build(place, () -> ScratchFolder.createOnDiskOf(out), progress())) {
+        content.build(
+            place, () -> ScratchFolder.createOnDiskOf(out), progress(), this::printNote)) {
       writeGenesis(place, genesis);
     }
     return ExitCode.DONE;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Rejection;
@@ -59,7 +60,8 @@ public final class GenesisOptions {
   }
 
   /** Builds the genesis for a place. Fails with exit code 2 for an impossible option. */
-  public NewGenesis build(Lineage place, ScratchSource folders, ProgressDisplay progress)
+  public NewGenesis build(
+      Lineage place, ScratchSource folders, ProgressDisplay progress, Consumer<String> notes)
       throws IOException {
     requireAccountsChoice(place);
     Committee committee = members.buildCommittee(place.network(), place.source());
@@ -74,9 +76,9 @@ public final class GenesisOptions {
                   accounts.networkOfAddresses(place.network()),
                   file.get(),
                   accounts.parseListedAccounts(place.network()))
-              .writeChunks(scratch, progress);
+              .writeChunks(scratch, progress, notes);
       return build(place, committee, Optional.of(stored), Optional.of(scratch));
-    } catch (IOException | RuntimeException failure) {
+    } catch (IOException | RuntimeException | OutOfMemoryError failure) {
       scratch.close();
       throw failure;
     } finally {

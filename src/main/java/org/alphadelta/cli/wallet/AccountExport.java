@@ -11,7 +11,6 @@ import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.StandardOutput;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -23,6 +22,7 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.HomeStanding;
 import org.alphadelta.operator.access.ScratchFolder;
+import org.alphadelta.operator.founding.ExportCheck;
 import org.alphadelta.protocol.genesis.ChainStanding;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -182,7 +182,7 @@ final class AccountExport extends AdnCommand {
             ? lenientFormat(
                 "{\"chain\":%s,\"height\":\"%s\",\"accounts\":[\n",
                 Json.write(ChainIdJson.of(id)).utf8(), at)
-            : lenientFormat("# balances of %s at height %s\n", id, at));
+            : ExportCheck.formatFirstLine(id, at));
     state.forEachAccount(
         (owner, account) -> {
           Address address = new Address(network, owner);
@@ -194,7 +194,7 @@ final class AccountExport extends AdnCommand {
     printBuffered(
         isJson
             ? lenientFormat("],\"count\":%s,\"supply\":\"%s\"}\n", count, supply)
-            : lenientFormat("# %s accounts with %s\n", count, Quantities.formatCredits(supply)));
+            : ExportCheck.formatLastLine(count, supply));
     flush();
   }
 

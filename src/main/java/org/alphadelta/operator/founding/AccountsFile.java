@@ -3,18 +3,18 @@ package org.alphadelta.operator.founding;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.CharMatcher;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
@@ -31,9 +31,7 @@ import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.Room;
 
 /**
- * A text file of genesis accounts, with one {@code ADDRESS=CREDITS} per line. It can have any
- * length. It may have empty lines, comments from {@code #} to the end of a line, blanks around both
- * parts, any kind of line ending and a UTF-8 byte order mark.
+ * A file of genesis accounts, which can have any length; {@link AccountRows} has its forms.
  *
  * @param network the one whose prefix the addresses have
  * @param more additional accounts from the command line
@@ -46,9 +44,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
   public static final String STATE = "state";
 
   /** An amount, and the sum of all amounts, must fit in a {@code long}. */
-  private static final BigInteger MAX_CREDITS = BigInteger.valueOf(Long.MAX_VALUE);
-
-  private static final CharMatcher BLANK = CharMatcher.whitespace().or(CharMatcher.is('\uFEFF'));
+  private static final long MAX_CREDITS = Long.MAX_VALUE;
 
   /**
    * Parses one {@code ADDRESS=CREDITS}. Fails with exit code 2 if it is malformed or the amount is
@@ -58,20 +54,43 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
    */
   public static GenesisAccount parse(NetworkId network, String where, String text) {
     int at = text.indexOf('=');
-    String amount = BLANK.trimFrom(text.substring(at + 1));
-    if (at < 0 || !amount.matches("[0-9]+")) {
+    if (at < 0) {
       throw OperatorError.usage(where + ": '" + text + "' must have the form ADDRESS=CREDITS.");
     }
-    BigInteger credits = new BigInteger(amount);
-    if (credits.compareTo(MAX_CREDITS) > 0) {
+    return parse(
+        network, () -> where, text.substring(0, at).strip(), text.substring(at + 1).strip());
+  }
+
+  static GenesisAccount parse(
+      NetworkId network, Supplier<String> where, String address, String amount) {
+    return new GenesisAccount(parseOwner(network, where, address), parseCredits(where, amount));
+  }
+
+  /** Takes only digits. In some countries, 1,000 and 1.000 are one, and in others a thousand. */
+  private static long parseCredits(Supplier<String> where, String amount) {
+    if (amount.isEmpty() || !CharMatcher.inRange('0', '9').matchesAllOf(amount)) {
+      throw OperatorError.usage(
+          lenientFormat(
+              "%s: the amount '%s' %s",
+              where.get(),
+              amount,
+              amount.matches("[0-9.,]+[eE][-+]?[0-9]+")
+                  ? "has an exponent, so a spreadsheet may have rounded it. Write all its digits."
+                  : "is not a whole number of credits. Write only digits, without separators or decimals."));
+    }
+    try {
+      return Long.parseLong(amount);
+    } catch (NumberFormatException large) {
       throw OperatorError.usage(
           lenientFormat(
               "%s: the amount %s is too large. The limit is %s credits.",
-              where, amount, MAX_CREDITS));
+              where.get(), amount, MAX_CREDITS));
     }
-    String address = BLANK.trimFrom(text.substring(0, at));
+  }
+
+  private static PublicKey parseOwner(NetworkId network, Supplier<String> where, String address) {
     try {
-      return new GenesisAccount(Address.parse(network, address).key(), credits.longValue());
+      return Address.parse(network, address).key();
     } catch (IllegalArgumentException e) {
       String advice =
           Address.ofAnyNetwork(address)
@@ -81,7 +100,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
                           + other.network()
                           + ".")
               .orElse("");
-      throw OperatorError.usage(where + ": " + e.getMessage() + advice);
+      throw OperatorError.usage(where.get() + ": " + e.getMessage() + advice);
     }
   }
 
@@ -90,22 +109,22 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
    *
    * @param where the option, or the file and line, for the error message
    */
-  public static long addBalance(long sum, GenesisAccount account, String where) {
+  public static long addBalance(long sum, GenesisAccount account, Supplier<String> where) {
     if (account.balance() > Long.MAX_VALUE - sum) {
       throw OperatorError.usage(
           lenientFormat(
               "%s: with this amount, the sum of all balances is too large. The limit is %s credits.",
-              where, MAX_CREDITS));
+              where.get(), MAX_CREDITS));
     }
     return sum + account.balance();
   }
 
   /**
    * Splits the genesis accounts into chunk files in the scratch directory. Returns the Merkle root
-   * and the number of the accounts.
+   * and the number of the accounts. {@code notes} is told the skipped rows, the number and the sum.
    */
-  public AccountsRoot writeChunks(ScratchFolder scratch, ProgressDisplay progress)
-      throws IOException {
+  public AccountsRoot writeChunks(
+      ScratchFolder scratch, ProgressDisplay progress, Consumer<String> notes) throws IOException {
     if (Files.isDirectory(file)) {
       throw OperatorError.usage(file + " is a directory. Give the path of an accounts file.");
     }
@@ -117,7 +136,7 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       for (GenesisAccount account : more) {
         add(account, 0, sorter);
       }
-      readInto(sorter, progress);
+      long sum = readInto(sorter, progress, notes);
       StateFiles files = new StateFiles(new FileDisk(), scratch.path().resolve(STATE));
       StateOutline outline =
           StatePartitioner.divide(new Leaves(sorter.mergeRuns(), progress), files::write);
@@ -128,37 +147,28 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
       files.write(outline);
       AccountsRoot accounts = new AccountsRoot(outline.root(), outline.countEntries());
       files.markValidated(accounts);
+      progress.erase();
+      notes.accept(
+          lenientFormat(
+              "read %s with %s in all, for each chain",
+              Quantities.formatCount(outline.countEntries(), "account"),
+              Quantities.formatCredits(sum)));
       return accounts;
     }
   }
 
-  /**
-   * Adds the account on each line of the file to the sorter. Invalid UTF-8 bytes are decoded as
-   * replacement characters, so that the error reports a malformed account with its line number.
-   */
-  private void readInto(AccountSorter sorter, ProgressDisplay progress) throws IOException {
-    try (BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
-      long number = 0;
-      long sum = more.stream().mapToLong(GenesisAccount::balance).sum();
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        number++;
-        progress.showCount(number, "lines read");
-        int comment = line.indexOf('#');
-        String text = BLANK.trimFrom(comment < 0 ? line : line.substring(0, comment));
-        if (text.indexOf('\0') >= 0) {
-          throw OperatorError.usage(
-              describeLocation(number)
-                  + ": this is not UTF-8 text. Save the file as UTF-8, not UTF-16.");
-        }
-        if (!text.isEmpty()) {
-          GenesisAccount account = parse(network, describeLocation(number), text);
-          sum = addBalance(sum, account, describeLocation(number));
-          add(account, number, sorter);
-        }
+  /** Adds the file's accounts to the sorter, and returns the sum of all balances. */
+  private long readInto(AccountSorter sorter, ProgressDisplay progress, Consumer<String> notes)
+      throws IOException {
+    long sum = more.stream().mapToLong(GenesisAccount::balance).sum();
+    try (AccountRows rows = AccountRows.open(file, network, notes)) {
+      for (Optional<GenesisAccount> next = rows.next(); next.isPresent(); next = rows.next()) {
+        progress.showCount(rows.line(), "lines read");
+        sum = addBalance(sum, next.get(), rows::describeLine);
+        add(next.get(), rows.line(), sorter);
       }
     }
+    return sum;
   }
 
   private void add(GenesisAccount account, long line, AccountSorter sorter) throws IOException {

@@ -161,7 +161,8 @@ class GenesisAccountsTest {
   @Test
   void rejectsAnAccountsFileThatIsNotUtf8Text() throws IOException {
     Path wide =
-        Files.writeString(directory.resolve("wide"), lines(1).getFirst(), StandardCharsets.UTF_16);
+        Files.writeString(
+            directory.resolve("wide"), lines(1).getFirst(), StandardCharsets.UTF_16LE);
     Path out = Files.createDirectory(directory.resolve("out"));
 
     create(out, wide).isRefused(2, "wide line 1:");

@@ -140,7 +140,8 @@ final class ProposeCommand extends SubmittingCommand {
                 out.isPresent()
                     ? ScratchFolder.createOnDiskOf(out.get())
                     : ScratchFolder.createPreferablyIn(home()),
-            progress())) {
+            progress(),
+            this::printNote)) {
       return propose(
           source, genesis.pair().orElseThrow(), genesis.scratch().map(ScratchFolder::path));
     }
@@ -221,7 +222,7 @@ final class ProposeCommand extends SubmittingCommand {
     HeightForecast now = source.forecast();
     long interval = source.parameters().blockIntervalMillis();
     return activateAt
-        .map(date -> TypedTime.parseFromNow("--activate-at", date, this::printNote))
+        .map(date -> TypedTime.parseLaterTime("--activate-at", date, this::printNote))
         .map(millis -> Math.max(0, Math.ceilDiv(millis - now.nowMillis(), interval)))
         .or(() -> activateIn.map(period -> period.toBlocks(interval)))
         .map(blocks -> now.height() + blocks)
