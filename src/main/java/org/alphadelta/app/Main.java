@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.cli.CliContext;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.cli.node.VersionCommand;
 import org.alphadelta.cli.root.Commands;
@@ -36,7 +37,9 @@ public final class Main {
       NameCache.replaceJvmCache();
     }
     Shell shell = Shell.ofProcess();
-
+    if (!isNode) {
+      Failures.exitOnLackOfMemory(shell);
+    }
     int code =
         isNode ? runStartCommand(context(shell), NodeWiring.standard(), args) : run(shell, args);
     // System.exit opens every jar to look for a logger, which takes a tenth of a short command's
@@ -79,7 +82,9 @@ public final class Main {
 
   /** Returns a command of the tools jar, set up like every other command of {@code adn}. */
   public static CommandLine tool(Object command) {
-    return Commands.buildTool(Shell.ofProcess(), readBuildInfo(), command);
+    Shell shell = Shell.ofProcess();
+    Failures.exitOnLackOfMemory(shell);
+    return Commands.buildTool(shell, readBuildInfo(), command);
   }
 
   private static BuildInfo readBuildInfo() {

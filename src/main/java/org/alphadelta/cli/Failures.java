@@ -68,6 +68,23 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     return problem.exitCode();
   }
 
+  /**
+   * Ends the process with one line and exit code 13 once a thread has run out of memory. By then,
+   * that thread has cleaned up.
+   */
+  public static void exitOnLackOfMemory(Shell shell) {
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, failure) -> {
+          if (failure instanceof OutOfMemoryError) {
+            String advice = "Out of memory. Give the command more, as with ADN_JAVA_OPTS=-Xmx4g.";
+            Runtime.getRuntime()
+                .halt(report(new OperatorError(ExitCode.NOT_READY, advice), shell.err()));
+          }
+          printStackTrace(failure, shell.err());
+          shell.err().flush();
+        });
+  }
+
   /** Prints a stack trace in the JDK's format, but escapes control characters in the messages. */
   private static void printStackTrace(Throwable failure, PrintWriter err) {
     String begin = "";

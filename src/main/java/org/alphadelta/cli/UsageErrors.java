@@ -3,6 +3,7 @@ package org.alphadelta.cli;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.alphadelta.core.Printable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -34,12 +35,7 @@ final class UsageErrors {
         && message.startsWith("Missing required subcommand")) {
       what = message + ": give one of " + String.join(", ", CommandList.visibleNames(command));
     } else {
-      what =
-          String.valueOf(mistake.getMessage())
-              .lines()
-              .findFirst()
-              .orElse("usage")
-              .replaceFirst("[.]$", "");
+      what = Printable.escapeLine(String.valueOf(mistake.getMessage())).replaceFirst("[.]$", "");
       what =
           CHOICES
               .matcher(what)

@@ -1,10 +1,17 @@
 package org.alphadelta.core;
 
+import java.util.regex.Pattern;
+
 /**
  * Escapes untrusted text for one line of a log or terminal. Control, formatting and other invisible
  * characters become a backslash, u and four hexadecimal digits, which is also a valid JSON escape.
  */
 public final class Printable {
+  /** A space after a space, and the other characters that a terminal leaves blank. */
+  private static final Pattern PADDING =
+      Pattern.compile(
+          "(?<= ) |[\\p{Zs}\\u034f\\u115f\\u1160\\u2800\\u3164\\ufe00-\\ufe0f\\uffa0&&[^ ]]");
+
   private Printable() {}
 
   public static String escapeLine(String text) {
@@ -14,6 +21,19 @@ public final class Printable {
     StringBuilder line = new StringBuilder();
     text.codePoints().forEach(c -> appendEscaped(line, c));
     return line.toString();
+  }
+
+  /**
+   * Returns a stranger's text in quotes that it cannot close. Only a single space stays blank, so
+   * the text cannot make a terminal begin what looks like a line of adn's own.
+   */
+  public static String quote(String text) {
+    String escaped = escapeLine(text.replace("\\", "\\\\").replace("\"", "\\\""));
+    return '"'
+        + PADDING
+            .matcher(escaped)
+            .replaceAll(blank -> String.format("\\\\u%04x", (int) blank.group().charAt(0)))
+        + '"';
   }
 
   private static boolean isPlainAscii(String text) {

@@ -5,6 +5,7 @@ import org.alphadelta.cli.InclusionOption;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.Printable;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.json.ChainApi.ChainIdJson;
@@ -117,6 +118,8 @@ record TransactionText(TransactionReport report) {
   }
 
   static String formatMemo(Bytes memo) {
-    return Bytes.utf8(memo.utf8()).equals(memo) ? memo.utf8() : "hexadecimal " + memo.hex();
+    return Bytes.utf8(memo.utf8()).equals(memo)
+        ? Printable.quote(memo.utf8())
+        : "hexadecimal " + memo.hex();
   }
 }

@@ -17,6 +17,7 @@ import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.supervisor.OwnValidator;
 import org.alphadelta.cli.ConfirmOption;
 import org.alphadelta.cli.HomeOption;
+import org.alphadelta.core.ShellWord;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
@@ -98,7 +99,7 @@ public final class ChaosJoinCommand extends ChaosCommand {
     }
     lines.add(
         "Next: the validator is stopped. Start it again with 'adn start --home "
-            + home.path()
+            + ShellWord.quote(home.path())
             + "'. 'adn journal' shows on the other nodes what they have recorded.");
     return lines;
   }

@@ -1,9 +1,12 @@
 package org.alphadelta.chaos.report;
 
 import com.google.common.base.Joiner;
+import com.google.common.base.Splitter;
 import com.google.common.html.HtmlEscapers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.alphadelta.core.Printable;
 
 /**
  * An HTML or SVG element. All text and attribute values are escaped, because peers choose some of
@@ -81,7 +84,13 @@ final class Element {
   }
 
   private static String escape(String text) {
-    return HtmlEscapers.htmlEscaper().escape(text);
+    // A direction mark would reverse the text around it, and a line break is the report's own.
+    return HtmlEscapers.htmlEscaper()
+        .escape(
+            Splitter.on('\n')
+                .splitToStream(text)
+                .map(Printable::escapeLine)
+                .collect(Collectors.joining("\n")));
   }
 
   @Override
