@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.log.LogCode;
@@ -82,7 +83,7 @@ final class ArchiveKeeper {
   }
 
   private static int port(Matcher ports, int group) {
-    return Integer.parseInt(ports.group(group));
+    return Digits.toInt(ports.group(group));
   }
 
   /** Makes this process, which is such a child, stop in order when its parent has gone. */

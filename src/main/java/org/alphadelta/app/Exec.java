@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.alphadelta.core.Digits;
 
 /**
  * Replaces this process's program, as a shell's {@code exec} does. The process keeps its id, so a
@@ -44,8 +45,8 @@ final class Exec {
       signal.invokeWithArguments(SIGTERM, SIG_DFL);
       signal.invokeWithArguments(SIGHUP, SIG_IGN);
       for (String name : Objects.requireNonNull(new File("/dev/fd").list())) {
-        if (Integer.parseInt(name) >= FIRST_OWN_DESCRIPTOR) {
-          fcntl.invokeWithArguments(Integer.parseInt(name), F_SETFD, FD_CLOEXEC);
+        if (Digits.toInt(name) >= FIRST_OWN_DESCRIPTOR) {
+          fcntl.invokeWithArguments(Digits.toInt(name), F_SETFD, FD_CLOEXEC);
         }
       }
       if (StopSignal.received().isEmpty()) {

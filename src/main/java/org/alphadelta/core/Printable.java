@@ -1,5 +1,6 @@
 package org.alphadelta.core;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +33,8 @@ public final class Printable {
     return '"'
         + PADDING
             .matcher(escaped)
-            .replaceAll(blank -> String.format("\\\\u%04x", (int) blank.group().charAt(0)))
+            .replaceAll(
+                blank -> String.format(Locale.ROOT, "\\\\u%04x", (int) blank.group().charAt(0)))
         + '"';
   }
 

@@ -191,7 +191,11 @@ final class ProposalVote extends ProposalRequest {
   private int confirmAndVoteOnUpgrade(NodeHttpClient admin, Hash proposal)
       throws IOException, ConfigException, InterruptedException {
     VoteWait wait =
-        new VoteWait(NodeLink.dialLater(this::publicClient, OperatorErrors::of), proposal, ballot);
+        new VoteWait(
+            NodeLink.dialLater(this::publicClient, OperatorErrors::of),
+            proposal,
+            ballot,
+            ProposalRequest::throwIfDroppedOrAfterSplit);
     if (ballot != Ballot.YES) {
       tryLoadConfig().flatMap(SentryAdvice::findStayBehindWarning).ifPresent(this::printNote);
     } else {

@@ -12,7 +12,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.text.UserText;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.UnsafeState;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.text.UserText;
 
 /**
  * The file that stands in for a key file whose private keys are at a remote signer, or may be

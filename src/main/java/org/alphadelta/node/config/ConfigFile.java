@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.alphadelta.core.Hocon;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.Digits;
+import org.alphadelta.core.text.Hocon;
+import org.alphadelta.core.text.UserText;
 
 /**
  * Parses a node's configuration file. It may use {@code include file(...)} with a path relative to
@@ -71,8 +72,7 @@ final class ConfigFile {
                 });
     return STAND_IN
         .matcher(change.apply(ConfigDocumentFactory.parseString(plain)).render())
-        .replaceAll(
-            found -> Matcher.quoteReplacement(includes.get(Integer.parseInt(found.group(1)))));
+        .replaceAll(found -> Matcher.quoteReplacement(includes.get(Digits.toInt(found.group(1)))));
   }
 
   private static Config parse(Path file, Consumer<Path> onInclude) {

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.alphadelta.core.Hocon;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.text.Hocon;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
 

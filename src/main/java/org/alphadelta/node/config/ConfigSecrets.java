@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.Hocon;
 import org.alphadelta.core.Secrets;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.text.Hocon;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.node.ipfs.IpfsUrl;
 import org.alphadelta.storage.disk.HomeLayout;
 

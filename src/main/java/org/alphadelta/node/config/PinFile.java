@@ -19,12 +19,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.UserText;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.ledger.BlockPin;
 

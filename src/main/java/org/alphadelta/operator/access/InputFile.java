@@ -8,9 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.UserText;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
 

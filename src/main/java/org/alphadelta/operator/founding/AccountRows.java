@@ -28,8 +28,8 @@ import java.util.regex.Pattern;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.Quantities;
-import org.alphadelta.core.UserText;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.protocol.genesis.GenesisAccount;
 import org.apache.commons.io.IOUtils;
 

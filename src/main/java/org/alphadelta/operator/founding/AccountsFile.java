@@ -3,6 +3,7 @@ package org.alphadelta.operator.founding;
 import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,14 +79,14 @@ public record AccountsFile(NetworkId network, Path file, List<GenesisAccount> mo
                   ? "has an exponent, so a spreadsheet may have rounded it. Write all its digits."
                   : "is not a whole number of credits. Write only digits, without separators or decimals."));
     }
-    try {
-      return Long.parseLong(amount);
-    } catch (NumberFormatException large) {
+    Long credits = Longs.tryParse(amount);
+    if (credits == null) {
       throw OperatorError.usage(
           lenientFormat(
               "%s: the amount %s is too large. The limit is %s credits.",
               where.get(), amount, MAX_CREDITS));
     }
+    return credits;
   }
 
   private static PublicKey parseOwner(NetworkId network, Supplier<String> where, String address) {

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.alphadelta.core.Hocon;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.TokenUri;
+import org.alphadelta.core.text.Hocon;
 import org.alphadelta.signer.SignerMessage;
 
 /**

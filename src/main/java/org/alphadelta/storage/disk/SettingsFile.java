@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.text.UserText;
 
 /** Reads a file that adn writes into a home, and that its operator may edit. */
 public final class SettingsFile {

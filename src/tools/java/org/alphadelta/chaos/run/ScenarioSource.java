@@ -10,7 +10,7 @@ import java.util.List;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
 import org.alphadelta.core.OperatorError;
-import org.alphadelta.core.UserText;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.operator.access.OperatorErrors;
 
 /**

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.chaos.scenario.ScenarioLimits;
-import org.alphadelta.core.Hocon;
+import org.alphadelta.core.text.Hocon;
 
 /**
  * Parses the HOCON of a scenario. Includes and substitutions are refused, so that the file alone

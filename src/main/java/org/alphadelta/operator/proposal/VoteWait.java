@@ -1,8 +1,9 @@
-package org.alphadelta.cli.proposal;
+package org.alphadelta.operator.proposal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
@@ -22,11 +23,16 @@ import org.alphadelta.protocol.governance.ProposalStatus;
  * Follows a vote on an upgrade until a block has counted it.
  *
  * @param link reaches the node's public port, also across a restart
+ * @param requireNotDropped fails if a transaction can no longer reach a block
  */
-record VoteWait(NodeLink link, Hash proposal, Ballot ballot) {
+public record VoteWait(
+    NodeLink link,
+    Hash proposal,
+    Ballot ballot,
+    BiConsumer<Hash, TransactionStatusJson> requireNotDropped) {
 
   /** Returns what an operator must know of a vote that no block has counted in time. */
-  static String describeUncounted(Hash proposal, Ballot ballot, boolean isFinal) {
+  public static String describeUncounted(Hash proposal, Ballot ballot, boolean isFinal) {
     return lenientFormat(
         "The vote %s is %s, and may still count. Repeat the command, or check with 'adn proposal show --votes %s'.",
         ballot, isFinal ? "final" : "recorded", proposal.brief());
@@ -35,7 +41,8 @@ record VoteWait(NodeLink link, Hash proposal, Ballot ballot) {
   /**
    * Fails with exit code 3 once voting has ended without the vote, and with 4 at the time limit.
    */
-  BallotJson awaitCounted(RecordedVoteJson sent, Deadline deadline) throws InterruptedException {
+  public BallotJson awaitCounted(RecordedVoteJson sent, Deadline deadline)
+      throws InterruptedException {
     do {
       // The votes are read last, so they include every block that the tally has seen.
       Optional<TallyJson> tally = deadline.tryRequest(() -> fetch("/tally", TallyJson.class));
@@ -58,7 +65,7 @@ record VoteWait(NodeLink link, Hash proposal, Ballot ballot) {
   }
 
   /** Returns the ballot of one of these keys, if a block has counted it. */
-  Optional<BallotJson> findCounted(Predicate<PublicKey> voter) {
+  public Optional<BallotJson> findCounted(Predicate<PublicKey> voter) {
     return fetchVotes().flatMap(all -> findIn(all, voter));
   }
 
@@ -78,7 +85,7 @@ record VoteWait(NodeLink link, Hash proposal, Ballot ballot) {
     deadline
         .tryRequest(
             () -> link.sendRequest(node -> node.getIfFound(path, TransactionStatusJson.class)))
-        .ifPresent(status -> ProposalRequest.throwIfDroppedOrAfterSplit(transaction, status));
+        .ifPresent(status -> requireNotDropped.accept(transaction, status));
   }
 
   private Optional<VotesJson> fetchVotes() {

@@ -1,4 +1,4 @@
-package org.alphadelta.core;
+package org.alphadelta.core.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.core.Quantities;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
 

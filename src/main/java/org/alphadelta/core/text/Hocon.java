@@ -1,4 +1,4 @@
-package org.alphadelta.core;
+package org.alphadelta.core.text;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.alphadelta.core.Rejection;
 
 /**
  * Parses a user's HOCON, so that every value can be read in the file itself. It refuses
