@@ -1208,13 +1208,18 @@ MAX_PAYLOAD = 16 * 1024 * 1024
 SERIALIZER, RECORD_VERSION = 7301, b"r1"
 
 
+EARLIER = "earlier."  # readers put this before the streams of the journal that a handover to mainnet has archived
+
+
 class JournalCheck:
     """Verifies every stream record by record. It keeps only the last hash link of each stream in memory."""
 
     def __init__(self, report: Report, checkpoints: Iterable[Checkpoint], anchor: Iterable[Value] = ()) -> None:
         self.report = report
         self.checkpoints = {checkpoint.stream: checkpoint for checkpoint in checkpoints}
+        self.twins = {EARLIER + name: Checkpoint(one.origin, one.size, one.root) for name, one in self.checkpoints.items()}
         self.anchored = {position["stream"]: position for position in anchor}
+        self.before: dict[str, Value] = {}
         self.last: dict[str, tuple[int, bytes | None]] = {}
         self.accepted: set[bytes] = set()
         self.inherited: dict[tuple[bytes, int], bytes] = {}
@@ -1233,7 +1238,7 @@ class JournalCheck:
             report.event("wrong", stream, sequence, f"the sequence number should be {last + 1}")
         elif link is not None and record["previous"] != link:
             report.event("wrong", stream, sequence, "does not link to the previous record")
-        if (record["stream"], record["sequence"]) != (stream, sequence) or not STREAM_NAME.fullmatch(stream):
+        if (record["stream"], record["sequence"]) != (stream.removeprefix(EARLIER), sequence) or not STREAM_NAME.fullmatch(stream):
             report.event("wrong", stream, sequence, f"the record claims to be {record['stream']} {record['sequence']}")
         if link_of(record) != record["link"]:
             report.event("wrong", stream, sequence, "the hash link does not match the record's contents")
@@ -1244,20 +1249,23 @@ class JournalCheck:
         known = self.anchored.get(stream)
         if known and known["sequence"] == sequence and known["link"] != link:
             self.report.event("rewritten", stream, sequence, "the hash link differs from the anchor file")
-        kept = self.checkpoints.get(stream)
-        if kept and kept.seen < kept.size and not kept.take(link):
-            self.report.event("rewritten", stream, sequence, "the records up to here do not match the checkpoint")
+        kept = self.checkpoints.get(stream) or self.twins.get(stream)
+        if kept and kept.seen < kept.size:
+            kept.matches = kept.take(link)
 
     def _payload(self, stream: str, sequence: int, record: Value) -> None:
         manifest = DATED.get(record["manifest"], record["manifest"])
         if manifest not in LAYOUTS or "." not in manifest:
-            kind = "unchecked" if stream in ("node", "audit") and manifest.startswith("node.info.") else "unknown"
+            kind = "unchecked" if stream.removeprefix(EARLIER) in ("node", "audit") and manifest.startswith("node.info.") else "unknown"
             self.report.event(kind, stream, sequence, f"this verifier does not know the event type {manifest!r}")
             return
         try:
             require(len(record["payload"]) <= MAX_PAYLOAD, f"the payload is too large: {len(record['payload'])} bytes")
             event = decode(record["manifest"], record["payload"])
-            require(stream != "audit" or manifest.startswith("node.info.admin-"), "the audit holds only admin events")
+            is_audit = stream.removeprefix(EARLIER) == "audit"
+            require(not is_audit or manifest.startswith("node.info.admin-"), "the audit holds only admin events")
+            if (stream, sequence, manifest) == ("node", 1, "node.journal-began.1"):
+                self.before = {EARLIER + position["stream"]: position for position in event["before"]}
             if manifest in ("genesis.imported.1", "genesis.accepted.1"):
                 self.accepted.add(event["pair"].raw)
             if manifest == "node.accounts-inherited.1":
@@ -1275,9 +1283,17 @@ class JournalCheck:
         for stream, sequence, source in self.activated:
             if source not in self.accepted:
                 self.report.event("wrong", stream, sequence, "the upgrade's source genesis was never accepted")
-        for stream, kept in self.checkpoints.items():
+        earlier = {stream for stream in self.last if stream.startswith(EARLIER)}
+        for stream in sorted(earlier | self.before.keys()) if earlier else ():
+            end, found = self.before.get(stream), self.last.get(stream, (0, None))
+            if end is None or found != (end["sequence"], end["link"]):
+                self.report.event("wrong", stream, found[0], "the stream does not end with the record that node 1 names")
+        is_earlier = any(twin.first == twin.origin for twin in self.twins.values())
+        for stream, kept in (self.twins if is_earlier else self.checkpoints).items():
             if kept.seen < kept.size:
                 self.report.event("rolled-back", stream, kept.size, f"is missing; the stream ends at {kept.seen}")
+            elif not kept.matches:
+                self.report.event("rewritten", stream, kept.size, "the records up to here do not match the checkpoint")
         for stream, known in self.anchored.items():
             last = self.last.get(stream, (0, None))[0]
             if last < known["sequence"]:
@@ -1325,6 +1341,7 @@ class Checkpoint:
         self.stream = origin.split("/")[1]
         self.first = ""
         self.seen = 0
+        self.matches = True
         self._subtrees: list[bytes] = []
 
     def take(self, link: bytes) -> bool:
@@ -1412,7 +1429,23 @@ def read_home(home: Path, report: Report, checkpoints: Iterable[Checkpoint] = ()
     if not report.damaged:  # otherwise missing keys would only repeat the damage
         for kind, sentence in keys.problems():
             report.file(kind, directory, 0, sentence)
+    read_earlier(home / "archive" / "journal", check)
     check.end()
+
+
+def read_earlier(directory: Path, check: JournalCheck) -> None:
+    """Verifies the journal that a handover has archived, up to the records that the next journal names."""
+    if EARLIER + "succession" not in check.before or not (directory / "CURRENT").is_file():
+        return
+    keys = Keys()
+    try:
+        for key, _, value in Store(directory, check.report).changes():
+            number, sequence = keys.take(key, value)
+            stream = EARLIER + keys.names.get(number, "")
+            if stream in check.before and 0 < sequence <= check.before[stream]["sequence"]:
+                take_event(check, stream, sequence, value)
+    except Damage as damage:
+        check.report.file("damaged", damage.path, damage.offset, damage.sentence)
 
 
 def is_open(directory: Path) -> bool:
@@ -1485,7 +1518,8 @@ def take_event(check: JournalCheck, stream: str, sequence: int, value: bytes | N
         payload = wire_fields(envelope.get(1))
         require(payload.get(1) == SERIALIZER, f"found serializer {payload.get(1)}, expected {SERIALIZER}")
         require(payload.get(3) == RECORD_VERSION, f"unsupported record version {payload.get(3)!r}")
-        require((envelope.get(2), envelope.get(3)) == (sequence, stream.encode()), "the envelope names another event")
+        stored = stream.removeprefix(EARLIER).encode()
+        require((envelope.get(2), envelope.get(3)) == (sequence, stored), "the envelope names another event")
         check.record(stream, sequence, decode("JournalRecord", payload.get(2, b"")))
     except Malformed as malformed:
         check.report.event("wrong", stream, sequence, f"unreadable record: {malformed}")
@@ -1549,7 +1583,7 @@ def read_slot(path: Path, slot: bytes, at: int) -> Slot | None:
 
 # --- an export --------------------------------------------------------------------------------------------------------
 
-SUBJECTS = {"proposal": 1, "upgrade": 2, "join": 3}
+SUBJECTS = {"proposal": 1, "upgrade": 2, "join": 3, "change": 4}
 LONGEST_LINE = 2 * MAX_PAYLOAD + 1024
 
 
@@ -1559,12 +1593,13 @@ def read_export(lines: BinaryIO, path: Path, report: Report, checkpoints: Iterab
     offset = 0
     for line in iter(lambda: lines.readline(LONGEST_LINE), b""):
         try:
-            record = exported(json.loads(line))
+            fields = json.loads(line)
+            record = exported(fields)
         except (ValueError, KeyError, TypeError, AttributeError, Malformed) as error:
             report.damaged.discard(path)
             report.file("damaged", path, offset, f"unreadable record: {error!r}")
         else:
-            check.record(record["stream"], record["sequence"], record)
+            check.record(fields["stream"], record["sequence"], record)
         offset += len(line)
     check.end()
     if not report.events:
@@ -1575,7 +1610,7 @@ def exported(line: dict[str, str]) -> Value:
     """Converts a line of an export to canonical bytes and decodes the record from them."""
     return decode(
         "JournalRecord",
-        _bytes(1, line["stream"].encode())
+        _bytes(1, line["stream"].removeprefix(EARLIER).encode())
         + _number(2, int(line["sequence"]))
         + _bytes(3, bytes.fromhex(line["previous"]))
         + _bytes(4, line["manifest"].encode())
@@ -1583,7 +1618,7 @@ def exported(line: dict[str, str]) -> Value:
         + _number(6, int(line["time_millis"]))
         + _bytes(7, bytes.fromhex(line["link"]))
         + (_bytes(8, correlation(line["correlation"])) if "correlation" in line else b"")
-        + (_bytes(9, cause(line["cause"])) if "cause" in line else b""),
+        + (_bytes(9, cause(line["cause"].removeprefix(EARLIER))) if "cause" in line else b""),
     )
 
 

@@ -7,7 +7,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Numbered;
 import org.alphadelta.journal.Correlation;
-import org.alphadelta.node.runtime.UpgradeProtocol;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.protocol.consensus.message.Step;
 import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.consensus.round.TimeoutKind;
@@ -35,8 +35,7 @@ class EnumNumbersTest {
     assertThat(numbers(ProposalStatus.values()))
         .isEqualTo("OPEN=1 WITHDRAWN=2 REJECTED=3 LAPSED=4 APPROVED=5");
     assertThat(numbers(Ballot.values())).isEqualTo("YES=1 NO=2 ABSTAIN=3");
-    assertThat(numbers(UpgradeProtocol.Occasion.values()))
-        .isEqualTo("TIME=1 OPERATOR=2 PARAMETERS=3");
+    assertThat(numbers(Occasion.values())).isEqualTo("TIME=1 OPERATOR=2 PARAMETERS=3");
     assertThat(numbers(GoodbyeReason.values()))
         .isEqualTo(
             "STOPPING=1 DUPLICATE=2 TOO_SLOW=3 SILENT=4 MALFORMED=5 "

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.cli.VotePreflight;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
 import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.node.runtime.Journaling;
@@ -18,10 +17,6 @@ public final class Upgrades {
 
   public static boolean present() {
     return false;
-  }
-
-  public static List<EventCodec<?>> codecs() {
-    return List.of();
   }
 
   public static List<Supplier<SemanticCheck>> journalChecks() {

@@ -94,7 +94,7 @@ public final class Main {
 
   private static CliContext.JournalTypes journalTypes() {
     return new CliContext.JournalTypes(
-        NodeEvents.codecs().withCodecs(Upgrades.codecs()),
+        NodeEvents.codecs(),
         Upgrades.journalChecks(),
         Stream.concat(
                 JournaledActors.initialStates().stream(), Upgrades.initialActorStates().stream())

@@ -377,6 +377,7 @@ final class NodeProcess {
             new LiveNode.Stores(
                 new ParameterStore(disk, home),
                 archive,
+                home.archive().journal(),
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.readDroppedPairs(disk, place).stream())
                     .toList(),
@@ -386,7 +387,7 @@ final class NodeProcess {
             .open(system, node, restSettings, setup.environment().upkeep());
     ProcessLog.logListening(
         network, peers.listen(), config.rest().scheme() + rest, restSettings.hasConsole());
-    siblings.ifPresent(contact -> contact.start(node.journal()));
+    siblings.ifPresent(contact -> contact.start(node.history()));
   }
 
   /**

@@ -1,6 +1,5 @@
 package org.alphadelta.journal;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +24,6 @@ public final class EventCodecs {
    */
   private static final String INFORMATIONAL = Streams.NODE + ".info.";
 
-  /** The mainnet build takes over journals with these events, and only archives them. */
-  private static final String UPGRADE_EVENTS = Streams.SUCCESSION + ".";
-
   private final Map<String, EventCodec<?>> byManifest = new TreeMap<>();
   private final Map<String, EventCodec<?>> byType = new TreeMap<>();
   private final Names names;
@@ -45,13 +41,6 @@ public final class EventCodecs {
 
   public static EventCodecs of(List<? extends EventCodec<?>> codecs) {
     return new EventCodecs(List.copyOf(codecs), Names.WITHOUT_NETWORK);
-  }
-
-  /** Returns these codecs plus {@code more}. */
-  public EventCodecs withCodecs(List<? extends EventCodec<?>> more) {
-    List<EventCodec<?>> all = new ArrayList<>(all());
-    all.addAll(more);
-    return new EventCodecs(all, names);
   }
 
   /**
@@ -170,16 +159,13 @@ public final class EventCodecs {
 
   /** Returns whether a build that lacks this record's event type may skip it. */
   public static boolean isInformational(JournalRecord record) {
-    return (record.stream().equals(Streams.NODE) || record.stream().equals(Streams.AUDIT))
+    return (Streams.is(record.stream(), Streams.NODE) || Streams.isAudit(record.stream()))
         && record.manifest().startsWith(INFORMATIONAL);
   }
 
   /** Returns whether this build knows an event type or may skip it, in the type's own stream. */
   public boolean canReplay(String manifest) {
-    return byManifest.containsKey(manifest)
-        || manifest.startsWith(INFORMATIONAL)
-        || (manifest.startsWith(UPGRADE_EVENTS)
-            && byManifest.keySet().stream().noneMatch(name -> name.startsWith(UPGRADE_EVENTS)));
+    return byManifest.containsKey(manifest) || manifest.startsWith(INFORMATIONAL);
   }
 
   /**

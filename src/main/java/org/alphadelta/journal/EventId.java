@@ -18,6 +18,11 @@ public record EventId(@Field(1) String stream, @Field(2) long sequence) implemen
         text.substring(0, Math.max(0, space)), Digits.toLong(text.substring(space + 1)));
   }
 
+  /** Returns the id that this event had when it was written; see {@link Streams#earlier}. */
+  public EventId asStored() {
+    return new EventId(Streams.storedName(stream), sequence);
+  }
+
   @Override
   public String toString() {
     return stream + " " + sequence;

@@ -38,7 +38,6 @@ final class EventSeverity {
     };
   }
 
-  /** Goes by name, because the events of an upgrade are not in every build. */
   private static Severity of(String kind) {
     return switch (kind) {
       case "found", "attested-twice", "blocked", "resumed" -> Severity.CRITICAL;

@@ -95,7 +95,7 @@ final class GovernorCodecs {
                   VoteCast.class,
                   (e, names) ->
                       lenientFormat(
-                          "%s voted %s on proposal %s.",
+                          "%s cast the vote %s on proposal %s.",
                           nameVoter(e, names), e.ballot(), e.proposal().brief())),
               new EventCodec<>(
                   "governor.vote-abandoned.1",

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -77,6 +78,29 @@ public record JournalRecord(
     return new EventId(stream, sequence);
   }
 
+  /** Returns this record as readers show it after a handover. Its hash stays the same. */
+  public JournalRecord asEarlier() {
+    return withStreamNames(Streams::earlier);
+  }
+
+  /** Undoes {@link #asEarlier}. */
+  public JournalRecord asStored() {
+    return withStreamNames(Streams::storedName);
+  }
+
+  private JournalRecord withStreamNames(UnaryOperator<String> rename) {
+    return new JournalRecord(
+        rename.apply(stream),
+        sequence,
+        previous,
+        manifest,
+        payload,
+        timeMillis,
+        link,
+        correlation,
+        cause.map(id -> new EventId(rename.apply(id.stream()), id.sequence())));
+  }
+
   /** Returns this record with its hash ({@code link}) recomputed from the other fields. */
   public JournalRecord withComputedLink() {
     return new JournalRecord(
@@ -105,7 +129,7 @@ public record JournalRecord(
    */
   public Hash expectedLink() {
     List<Bytes> parts = new ArrayList<>();
-    parts.add(Bytes.utf8(stream));
+    parts.add(Bytes.utf8(Streams.storedName(stream)));
     parts.add(encodeLong(sequence));
     parts.add(previous.bytes());
     parts.add(Bytes.utf8(manifest));
@@ -113,7 +137,7 @@ public record JournalRecord(
     parts.add(encodeLong(timeMillis));
     if (correlation.isPresent() || cause.isPresent()) {
       parts.add(correlation.map(Correlation::canonical).orElse(Bytes.EMPTY));
-      parts.add(cause.map(EventId::canonical).orElse(Bytes.EMPTY));
+      parts.add(cause.map(id -> id.asStored().canonical()).orElse(Bytes.EMPTY));
     }
     return Sha256.tagged("adn/journal", parts.toArray(Bytes[]::new));
   }

@@ -3,10 +3,7 @@ package org.alphadelta.journal;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The codecs for the journal events that all builds of adn have in common. A build that supports
- * upgrades adds its further codecs with {@link EventCodecs#withCodecs}.
- */
+/** The codecs for all journal events. Every build of adn reads them all. */
 public final class NodeEvents {
   private NodeEvents() {}
 
@@ -21,6 +18,7 @@ public final class NodeEvents {
     all.addAll(HomeCodecs.ALL);
     all.addAll(EvidenceCodecs.ALL);
     all.addAll(NodeCodecs.ALL);
+    all.addAll(SwapCodecs.ALL);
 
     return EventCodecs.of(all);
   }

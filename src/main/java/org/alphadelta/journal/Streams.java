@@ -26,9 +26,34 @@ public final class Streams {
   /** Who has asked the node to do what, and the outcomes. See {@link #isAudit}. */
   public static final String AUDIT = "audit";
 
+  /**
+   * Readers put this before the streams of the journal that a handover to mainnet has archived, so
+   * that {@code earlier.governor 7} and {@code governor 7} are different events. It is not stored.
+   */
+  private static final String EARLIER = "earlier.";
+
   private static final Pattern NAME = Pattern.compile("[\\w.-]{1,63}");
 
   private Streams() {}
+
+  /** Returns the name under which readers show a stream from before the handover. */
+  public static String earlier(String name) {
+    return EARLIER + name;
+  }
+
+  public static boolean isEarlier(String name) {
+    return name.startsWith(EARLIER);
+  }
+
+  /** Returns the name under which a stream was written. */
+  public static String storedName(String name) {
+    return isEarlier(name) ? name.substring(EARLIER.length()) : name;
+  }
+
+  /** Returns whether a stream is {@code wanted}, or its part from before the handover. */
+  public static boolean is(String name, String wanted) {
+    return name.equals(wanted) || storedName(name).equals(wanted);
+  }
 
   /**
    * Returns whether a name from a node or an export may be shown, and may name a file in a dump.
@@ -43,11 +68,15 @@ public final class Streams {
    * leaves it out unless the reader asks for it.
    */
   public static boolean isAudit(String name) {
-    return name.equals(AUDIT);
+    return is(name, AUDIT);
   }
 
   public static List<String> withoutAudit(List<String> names) {
     return names.stream().filter(name -> !isAudit(name)).toList();
+  }
+
+  public static List<String> withoutEarlier(List<String> names) {
+    return names.stream().filter(name -> !isEarlier(name)).toList();
   }
 
   /** Returns whether any build of this version writes a stream of this name. */
@@ -62,6 +91,6 @@ public final class Streams {
   }
 
   public static boolean isEvidence(String name) {
-    return name.startsWith("evidence-");
+    return storedName(name).startsWith("evidence-");
   }
 }

@@ -20,6 +20,13 @@
  * <p>Each start replays the streams. The audit is the exception: {@code node/runtime/AuditWriter}
  * reads only its end ({@link org.alphadelta.journal.Streams#isAudit}).
  *
+ * <h2>The handover to mainnet</h2>
+ *
+ * <p>The mainnet build archives the journal and begins another. {@code
+ * journal/inspect/read/JournalHistory} joins the two for every reader, and shows the older streams
+ * under names such as {@code earlier.governor}. A reader that asks for a stream by name uses {@link
+ * org.alphadelta.journal.Streams#is}, so that it gets both parts.
+ *
  * <h2>A missed height</h2>
  *
  * <p>{@code protocol/consensus/signing/VoteGaps} finds it in the signing state, which outlives

@@ -224,7 +224,7 @@ public class SecondVerifierIT {
   /** Event layouts are defined in both Java and Python, so a new event must be added to both. */
   @Test
   void theSecondVerifierReadsEveryKindOfEvent() {
-    EventCodecs codecs = NodeEvents.codecs().withCodecs(Upgrades.codecs());
+    EventCodecs codecs = NodeEvents.codecs();
     StringBuilder records = new StringBuilder();
     List<Class<?>> types = codecs.all().stream().<Class<?>>map(EventCodec::type).toList();
     for (Class<?> type : types) {

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.alphadelta.Records;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -115,8 +114,9 @@ class HashChainTest {
 
   @Test
   void refusesTwoCodecsForOneManifest() {
-    UnaryOperator<EventCodecs> twice = codecs -> codecs.withCodecs(EvidenceCodecs.ALL);
-    assertThatThrownBy(() -> twice.apply(CODECS)).isInstanceOf(IllegalArgumentException.class);
+    EventCodec<?> twice = EvidenceCodecs.ALL.getFirst();
+    assertThatThrownBy(() -> EventCodecs.of(List.of(twice, twice)))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test

@@ -24,12 +24,13 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.journal.ChainSwapEvent;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.chain.pair.ReplayedPair;
 import org.alphadelta.node.root.ReplayedOrders;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.UpgradeProtocol;
-import org.alphadelta.node.swap.ChainSwapEvent;
 import org.alphadelta.node.swap.MirroredHome;
 import org.alphadelta.node.swap.ReplayedSwap;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
@@ -66,8 +67,7 @@ import org.alphadelta.storage.signing.FileSignState;
  */
 final class ReplayedNode {
   private static final HomeLayout HOME = new HomeLayout(Path.of("/home/v"));
-  private static final UpgradeProtocol.Retry RETRY =
-      new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.TIME);
+  private static final UpgradeProtocol.Retry RETRY = new UpgradeProtocol.Retry(Occasion.TIME);
   private static final int MAX_DISK_OPERATIONS = 200;
 
   final Map<ChainKind, ReplayedChain> source;

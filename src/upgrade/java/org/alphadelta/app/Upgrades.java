@@ -9,14 +9,12 @@ import org.alphadelta.cli.swap.HomePreflight;
 import org.alphadelta.cli.swap.UpgradeCommand;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
-import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
 import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.node.runtime.Journaling;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.swap.ChainSwap;
 import org.alphadelta.node.swap.SuccessionCheck;
-import org.alphadelta.node.swap.SwapCodecs;
 
 /**
  * The entry points through which the node uses the code that carries out network upgrades. The
@@ -27,11 +25,6 @@ public final class Upgrades {
 
   public static boolean present() {
     return true;
-  }
-
-  /** Returns the codecs of the upgrade's journal events. */
-  public static List<EventCodec<?>> codecs() {
-    return SwapCodecs.ALL;
   }
 
   /** Returns the checks that the journal verifier applies to upgrade events. */

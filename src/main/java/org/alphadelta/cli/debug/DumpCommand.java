@@ -268,9 +268,7 @@ final class DumpCommand extends AdnCommand {
         exports,
         JOURNAL_TIMEOUT,
         to -> journal.sign(to, home, context()));
-    tryCollectPart(
-        folder.resolve("archive.jsonl"),
-        to -> DumpedJournal.Writer.exportPreMainnetJournal(home, to));
+
     tryCollectPart(folder.resolve("verify.txt"), commandOutputPart("journal", "verify", at));
   }
 

@@ -9,6 +9,7 @@ import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.RecordJson;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -18,8 +19,15 @@ import org.alphadelta.operator.forensics.Journal;
 record FullEvent(List<String> lines, ObjectNode json, boolean isLinked) {
 
   /** Fails with exit code 3 if the event is missing or cannot be read. */
-  static FullEvent read(Journal journal, EventId wanted, EventCodecs codecs) {
-    journal.requireStream(wanted.stream());
+  static FullEvent read(Journal journal, EventId typed, EventCodecs codecs) {
+    journal.requireStream(typed.stream());
+    // An id from before a handover stays valid while no later stream has that name.
+    String earlier = Streams.earlier(typed.stream());
+    EventId wanted =
+        journal.source().streams().contains(earlier)
+                && journal.source().readPage(typed.stream(), 1, 1).isEmpty()
+            ? new EventId(earlier, typed.sequence())
+            : typed;
     Optional<StoredEntry> found = journal.source().find(wanted);
     if (found.isEmpty()) {
       throw OperatorError.no(

@@ -51,8 +51,11 @@ final class JournalCheckpoint extends JournalVerb {
     }
     KeyPair key = HomeFiles.readNodeKey(HomeFiles.loadConfig(home, context()));
     // The first origin names the key. Streams come and go, but the stream "node" always stays.
+    // Its first record also covers the streams from before a handover.
     List<JournalStreamCheckpoint> all =
-        JournalStreamCheckpoint.of(journal.source()).stream()
+        JournalStreamCheckpoint.of(
+                journal.source(), Streams.withoutEarlier(journal.source().streams()))
+            .stream()
             .sorted(Comparator.comparing(one -> !one.stream().equals(Streams.NODE)))
             .toList();
     if (all.isEmpty()) {

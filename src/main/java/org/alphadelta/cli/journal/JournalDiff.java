@@ -50,8 +50,8 @@ final class JournalDiff extends AdnCommand {
     static OwnVotes of(Disagreement votes) {
       return new OwnVotes(
           votes.proposal(),
-          votes.first().map(OwnVote::ballot),
-          votes.second().map(OwnVote::ballot));
+          votes.first().flatMap(OwnVote::counted),
+          votes.second().flatMap(OwnVote::counted));
     }
   }
 
@@ -129,7 +129,7 @@ final class JournalDiff extends AdnCommand {
   }
 
   private static String describe(Optional<OwnVote> vote) {
-    return vote.map(own -> "voted " + own.ballot() + " [" + own.event() + "]")
+    return vote.map(own -> own.text() + " [" + own.event() + "]")
         .orElse("has no vote in its journal");
   }
 

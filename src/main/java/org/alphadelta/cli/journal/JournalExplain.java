@@ -2,7 +2,6 @@ package org.alphadelta.cli.journal;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.EventCodecs;
@@ -28,7 +26,6 @@ import org.alphadelta.node.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ClusterKeys;
 import org.alphadelta.node.config.ConfigLoader;
-import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.forensics.FollowedJournal;
 import org.alphadelta.operator.forensics.Journal;
 import org.alphadelta.operator.forensics.JournalSource;
@@ -130,7 +127,7 @@ final class JournalExplain extends AdnCommand {
     int exitCode = ExitCode.DONE;
     try {
       Optional<Path> home = given.getFirst().home();
-      topic.ifPresentOrElse(asked -> printAnswer(asked, home), () -> printIncidents(home));
+      topic.ifPresentOrElse(asked -> printAnswer(asked), () -> printIncidents(home));
     } finally {
       // Report damage even if the command failed, because it may explain a missing event.
       progress().erase();
@@ -161,7 +158,7 @@ final class JournalExplain extends AdnCommand {
         .isEmpty();
   }
 
-  private void printAnswer(Topic topic, Optional<Path> directory) {
+  private void printAnswer(Topic topic) {
     Optional<String> id = words.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", words));
     Question question =
         new Question(topic, topic == Topic.VALIDATOR ? id.map(this::resolveKeyHex) : id);
@@ -171,9 +168,9 @@ final class JournalExplain extends AdnCommand {
     }
     Journal journal = journals.getFirst().journalWithContinuityCheck(progress());
     EventCodecs codecs = journals.getFirst().networkAwareCodecs();
-    Optional<HomeLayout> home = directory.map(HomeFiles::requireHome);
+
     Story story = question.answer(journal.source(), codecs);
-    if (story.sentences().isEmpty() && journal.lacking().isPresent()) {
+    if (story.sentences().isEmpty() && (journal.lacking().isPresent() || journal.lacksEarlier())) {
       throw OperatorError.cannotTell(
           "The answer for '"
               + topic.label()
@@ -186,7 +183,8 @@ final class JournalExplain extends AdnCommand {
               : "The journal has no events for "
                   + topic.label()
                   + id.map(text -> " " + text).orElse("");
-      throw OperatorError.no(answer + ". " + suggestOtherJournal(topic, home));
+      throw OperatorError.no(
+          answer + ". 'adn journal explain join' shows where the journal begins.");
     }
     List<Story.Sentence> cited = story.sentences();
     record Sentence(String text, List<String> events) {}
@@ -194,19 +192,6 @@ final class JournalExplain extends AdnCommand {
         Json.mapList(
             cited, s -> new Sentence(s.text(), Json.mapList(s.events(), EventId::toString)));
     print(Json.mapList(cited, Story.Sentence::toString), Map.of("sentences", sentences));
-  }
-
-  private String suggestOtherJournal(Topic topic, Optional<HomeLayout> home) {
-    Optional<HomeLayout> archive =
-        home.map(HomeLayout::archive).filter(old -> Files.isDirectory(old.journal()));
-    if (archive.isPresent()) {
-      return "This journal began with the handover to mainnet. For earlier events, use --home "
-          + ShellWord.quote(archive.get().root() + "/");
-    }
-    return "'adn journal explain join' shows where the journal begins."
-        + (home.isEmpty() && topic == Topic.UPGRADE
-            ? " After a handover to mainnet, the earlier journal is in archive/ in the node's home."
-            : "");
   }
 
   private void printIncidents(Optional<Path> home) {

@@ -58,10 +58,11 @@ final class JournalReplay extends JournalVerb {
   private Optional<String> stream = Optional.empty();
 
   private final Map<String, Journaled<?, ?>> states = new TreeMap<>();
+  private boolean isBeforeHandover;
 
   @Override
   protected int runOnJournal(Journal journal) {
-    context().initialActorStates().forEach(actor -> states.put(actor.chain().stream(), actor));
+    resetStates();
     stream.ifPresent(name -> journal.requireStream(name));
     Optional<EventId> event =
         to.filter(TypedIds::isEventId).map(text -> TypedIds.parseEventId("--to", text));
@@ -104,18 +105,28 @@ final class JournalReplay extends JournalVerb {
     return printStates();
   }
 
+  private void resetStates() {
+    context().initialActorStates().forEach(actor -> states.put(actor.chain().stream(), actor));
+  }
+
+  /** The mainnet build begins with empty states, so a replay does that too. */
   private void replay(JournalRecord record) {
-    Journaled<?, ?> state = states.get(record.stream());
+    if (isBeforeHandover && !Streams.isEarlier(record.stream())) {
+      resetStates();
+    }
+    isBeforeHandover = Streams.isEarlier(record.stream());
+    JournalRecord stored = record.asStored();
+    Journaled<?, ?> state = states.get(stored.stream());
     if (state == null) {
       return;
     }
     Canonical event =
         codecs()
-            .decodeForReplay(record)
+            .decodeForReplay(stored)
             .orElseThrow(
                 () -> OperatorError.cannotTell(record.id() + ": " + codecs().describe(record)));
     try {
-      states.put(record.stream(), state.replay(record, event));
+      states.put(stored.stream(), state.replay(stored, event));
     } catch (IllegalStateException | ClassCastException e) {
       throw OperatorError.no(
           "Cannot replay: event "
@@ -130,11 +141,12 @@ final class JournalReplay extends JournalVerb {
     List<String> lines = new ArrayList<>();
     for (Journaled<?, ?> actor : states.values()) {
       HashChain end = actor.chain();
-      if (end.sequence() > 0 && stream.orElse(end.stream()).equals(end.stream())) {
+      String name = isBeforeHandover ? Streams.earlier(end.stream()) : end.stream();
+      if (end.sequence() > 0 && Streams.is(name, stream.orElse(name))) {
         Hash hash = StateJson.hash(end, actor.state());
         JsonNode state = StateJson.of(actor.state());
-        wanted.add(new State(end.stream(), end.sequence(), end.link(), hash, state));
-        lines.add(end.stream() + " " + end.sequence() + ", state " + hash);
+        wanted.add(new State(name, end.sequence(), end.link(), hash, state));
+        lines.add(name + " " + end.sequence() + ", state " + hash);
         state.toPrettyString().lines().forEach(lines::add);
       }
     }

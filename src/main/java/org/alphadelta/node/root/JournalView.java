@@ -2,6 +2,7 @@ package org.alphadelta.node.root;
 
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
@@ -20,6 +21,11 @@ public interface JournalView {
 
   /** Returns the newest durable record of each stream, from memory. */
   SortedMap<String, HashChain> ends();
+
+  /** Like {@link #ends}, and also for the streams that are not in memory. */
+  default CompletionStage<SortedMap<String, HashChain>> readEnds() {
+    return CompletableFuture.completedStage(ends());
+  }
 
   /** Returns the state of every event-sourced actor as of its newest durable event. */
   List<Journaled<?, ?>> states();

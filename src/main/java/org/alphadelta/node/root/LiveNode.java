@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.RecipientRef;
 import akka.japi.function.Function;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
@@ -66,6 +68,7 @@ public final class LiveNode implements NodePort {
   private final Node.Services services;
   private final Optional<SiblingJournals> siblings;
   private final JournalQueries journal;
+  private final JournalView history;
   private final ParameterStore parameters;
   private final ArchivedChains archive;
   private final List<GenesisPairId> dropped;
@@ -74,6 +77,7 @@ public final class LiveNode implements NodePort {
   public record Stores(
       ParameterStore parameters,
       ArchivedChains archive,
+      Path archivedJournal,
       List<GenesisPairId> dropped,
       Optional<SiblingJournals> siblings) {}
 
@@ -92,6 +96,8 @@ public final class LiveNode implements NodePort {
     this.services = services;
 
     this.journal = new JournalQueries(system, states);
+    this.history =
+        new JournalWithArchive(journal, stores.archivedJournal(), MonotonicClock.system());
   }
 
   @Override
@@ -302,6 +308,11 @@ public final class LiveNode implements NodePort {
   @Override
   public JournalView journal() {
     return journal;
+  }
+
+  @Override
+  public JournalView history() {
+    return history;
   }
 
   @Override

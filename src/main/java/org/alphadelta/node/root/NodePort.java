@@ -166,7 +166,13 @@ public interface NodePort {
   /** Returns a stored parameter file. Unlike the other methods, this one waits for the disk. */
   Optional<Bytes> readParameterFile(Cid cid);
 
+  /** Returns the journal that this node writes. */
   JournalView journal();
+
+  /** Returns {@link #journal} with the streams from before a handover to mainnet. */
+  default JournalView history() {
+    return journal();
+  }
 
   /** Is empty unless this node has siblings. */
   default Optional<SiblingJournals> siblingJournals() {

@@ -11,6 +11,7 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.bootstrap.ServedGenesis;
 import org.alphadelta.node.chain.ledger.LedgerView;
@@ -22,7 +23,6 @@ import org.alphadelta.node.runtime.AuditWriter;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.Replies;
 import org.alphadelta.node.runtime.RequestDeadline;
-import org.alphadelta.node.runtime.UpgradeProtocol;
 import org.alphadelta.node.voting.CertificateAssembler;
 import org.alphadelta.node.voting.ChangeVoter;
 import org.alphadelta.node.voting.Governor;
@@ -231,7 +231,7 @@ record NodeQueries(
 
   private CommandResult retryUpgrade(ValidatorActors actors) {
     Optional<Hash> proposal = board.shownUpgradeId();
-    return proposal.isPresent() && actors.retryUpgrade(UpgradeProtocol.Occasion.OPERATOR)
+    return proposal.isPresent() && actors.retryUpgrade(Occasion.OPERATOR)
         ? new CommandResult.Accepted(proposal.get())
         : new CommandResult.Refused(
             Rejection.of("no-upgrade", "This node has no upgrade to retry."));

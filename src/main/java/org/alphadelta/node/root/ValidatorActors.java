@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
 import org.alphadelta.node.chain.pair.ValidatorWiring;
@@ -118,7 +119,7 @@ record ValidatorActors(
   }
 
   /** Asks the upgrade actor to retry unfinished upgrades. Returns false if there is none. */
-  boolean retryUpgrade(UpgradeProtocol.Occasion occasion) {
+  boolean retryUpgrade(Occasion occasion) {
     upgrade.ifPresent(to -> to.tell(new UpgradeProtocol.Retry(occasion)));
     return upgrade.isPresent();
   }

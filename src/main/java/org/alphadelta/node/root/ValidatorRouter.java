@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
@@ -68,7 +69,7 @@ final class ValidatorRouter {
           launcher.updateGateAndLaunchIfOpen(StartGate::withRatifierRecovered);
       case EvidenceKeeper.Notification kept -> board.onEvidence(kept);
       case UpgradeProtocol.Notification order -> onUpgrade(order);
-      case GenesisStore.Stored file -> actors.retryUpgrade(UpgradeProtocol.Occasion.PARAMETERS);
+      case GenesisStore.Stored file -> actors.retryUpgrade(Occasion.PARAMETERS);
       case ChainPair.AlphaLastHeightStored marked ->
           deferred.onLastSignableHeightStored(marked.pair());
       default ->

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.codec.FieldType;
-import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
@@ -94,23 +92,6 @@ public final class UpgradeProtocol {
    * has blocked.
    */
   public record Retry(Occasion occasion) implements Command {}
-
-  /**
-   * The trigger for retrying a blocked upgrade. The number of each constant is stored in the
-   * journal and must not change.
-   */
-  public enum Occasion implements Numbered, Labeled {
-    /** The retry timer fired. The backoff grows with each attempt. */
-    TIME,
-    OPERATOR,
-    /**
-     * The node has fetched a missing parameter file, which it needs to generate the new genesis.
-     */
-    PARAMETERS;
-
-    /** Encodes this enum as a field of a {@code Codec}. */
-    public static final FieldType<Occasion> TYPE = Numbered.type("occasion", Occasion.class);
-  }
 
   /**
    * Notifications from the upgrade actor to its node. Each is idempotent and may be repeated after

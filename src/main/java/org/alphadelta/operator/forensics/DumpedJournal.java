@@ -36,9 +36,9 @@ import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.ExportFile;
 import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordJson;
 import org.alphadelta.journal.inspect.read.RecordSource;
-import org.alphadelta.journal.inspect.read.StoppedJournal;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.journal.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.journal.inspect.verify.SignedNote;
@@ -76,6 +76,10 @@ public final class DumpedJournal implements RecordSource {
   private static final String CHECKPOINT = "checkpoint";
   private static final String NODE_KEY = "node-key.pub";
   private static final String NAMES = "names.txt";
+
+  /** A dump of release 0.5.0 has the journal from before a handover beside the folder. */
+  private static final String ARCHIVED = "archive.jsonl";
+
   private static final int MAX_TEXT_BYTES = 1 << 20;
 
   static final Finding AUDIT_OMITTED =
@@ -88,19 +92,26 @@ public final class DumpedJournal implements RecordSource {
               + "*, unsigned");
 
   private final Path folder;
-  private final RecordSource events;
+  private final JournalHistory events;
   private final List<Finding> findings = new ArrayList<>();
 
   private DumpedJournal(Path folder, UnaryOperator<Path> toSeekable) throws IOException {
     this.folder = folder;
-    Path file = folder.resolve(EVENTS + EXPORT);
-    if (FileStatus.exists(file)) {
-      ExportFile export = ExportFile.open(file, toSeekable.apply(file));
-      findings.addAll(export.findings());
-      this.events = export;
-    } else {
-      this.events = RecordSource.of(List.of());
+    RecordSource signed = openExport(folder.resolve(EVENTS + EXPORT), toSeekable);
+    RecordSource archived = openExport(folder.resolveSibling(ARCHIVED), toSeekable);
+    this.events =
+        new JournalHistory(
+            signed,
+            JournalHistory.selectEarlier(JournalHistory.readPreviousEnds(signed), archived));
+  }
+
+  private RecordSource openExport(Path file, UnaryOperator<Path> toSeekable) throws IOException {
+    if (!FileStatus.exists(file)) {
+      return JournalHistory.NOTHING;
     }
+    ExportFile export = ExportFile.open(file, toSeekable.apply(file));
+    findings.addAll(export.findings());
+    return export;
   }
 
   /** Returns empty if the file is no ZIP archive. The archive stays open until the process ends. */
@@ -155,7 +166,8 @@ public final class DumpedJournal implements RecordSource {
 
   /** Unpacks the files to count their bytes, because an archive's headers can state any size. */
   private static boolean exceedsLimits(Path folder, long maxBytes) throws IOException {
-    List<Path> files = MoreFiles.listFiles(folder);
+    List<Path> files = new ArrayList<>(MoreFiles.listFiles(folder));
+    files.add(folder.resolveSibling(ARCHIVED));
     if (files.size() > MAX_FILES) {
       return true;
     }
@@ -240,7 +252,7 @@ public final class DumpedJournal implements RecordSource {
       return finding(
           Finding.Kind.WRONG, "this dump is not signed by node key " + signer.get().hex());
     }
-    List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(this, streams());
+    List<JournalStreamCheckpoint> found = JournalStreamCheckpoint.of(events.own());
     if (found.isEmpty() || !note.text().equals(JournalStreamCheckpoint.format(found))) {
       return finding(
           Finding.Kind.REWRITTEN, "the records of this dump differ from those that were signed");
@@ -306,14 +318,6 @@ public final class DumpedJournal implements RecordSource {
       isSound = !journal.isDamaged();
     }
 
-    /** Exports the journal from before a handover to mainnet, if there is one. */
-    public static void exportPreMainnetJournal(HomeLayout home, Path file) throws IOException {
-      if (FileStatus.isDirectory(home.archive().journal())) {
-        RecordSource source = StoppedJournal.of(home.archive().journal()).source();
-        export(source, source.streams(), file);
-      }
-    }
-
     /**
      * A signature covers whole streams, and a long audit would take up the time for all others. So
      * only its newest events are exported, to a file beside the signed ones.
@@ -327,7 +331,11 @@ public final class DumpedJournal implements RecordSource {
           if (omitted <= 0) {
             writeTimeline(Timeline.of(source, List.of(stream)), out);
           } else {
-            Path newest = file.resolveSibling(NEWEST_AUDIT + file.getFileName());
+            Path newest =
+                file.resolveSibling(
+                    NEWEST_AUDIT
+                        + (Streams.isEarlier(stream) ? "earlier-" : "")
+                        + file.getFileName());
             try (OutputStream beside = new BufferedOutputStream(Room.openChecked(newest))) {
               writeTimeline(
                   Timeline.forwardFrom(source, Map.of(stream, omitted), Map.of()), beside);

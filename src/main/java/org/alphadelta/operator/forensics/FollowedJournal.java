@@ -26,6 +26,7 @@ import org.alphadelta.journal.Bookmark;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.ObservedJournal;
 import org.alphadelta.journal.inspect.explain.Story;
@@ -301,9 +302,28 @@ public final class FollowedJournal {
     open();
     return read(
         isWanted,
-        (records, origin, streams) ->
-            Maps.toMap(streams, stream -> resumeOrRewindIfRewritten(records, stream)),
+        (records, origin, streams) -> {
+          streams.stream()
+              .filter(Streams::isEarlier)
+              .forEach(stream -> resumeAcrossHandover(records, stream));
+          return Maps.toMap(streams, stream -> resumeOrRewindIfRewritten(records, stream));
+        },
         progress);
+  }
+
+  /** A handover renames the streams that have been read, and must not make them appear again. */
+  private void resumeAcrossHandover(RecordSource records, String earlier) {
+    String stored = Streams.storedName(earlier);
+    long last = position.getOrDefault(stored, 0L);
+    Optional<Hash> link = links.getOrDefault(stored, Optional.empty());
+    if (!position.containsKey(earlier)
+        && link.isPresent()
+        && link.equals(records.findRecordHash(new EventId(earlier, last)))) {
+      position.put(earlier, last);
+      links.put(earlier, link);
+      position.remove(stored);
+      links.remove(stored);
+    }
   }
 
   /** Goes back to the start of a stream that no longer has the last record that was read. */

@@ -6,13 +6,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.HashChain;
+import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalDamage;
 import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.GrowingFiles;
 import org.alphadelta.journal.inspect.read.JournalAnchorFindings;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
+import org.alphadelta.journal.inspect.read.StoredJournalAnchor;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
@@ -22,6 +28,7 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.NameLookup;
 import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.operator.client.AdminFile;
+import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
@@ -33,6 +40,9 @@ import org.alphadelta.storage.disk.StoreDamage;
 public final class HomeJournal {
   /** How long a node may take to list its streams before its files are read instead. */
   private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** How long the archive's disk may take to answer before its events count as missing. */
+  private static final Duration ARCHIVE_PATIENCE = Duration.ofSeconds(10);
 
   private HomeJournal() {}
 
@@ -118,10 +128,36 @@ public final class HomeJournal {
     return switch (StoppedJournal.read(home)) {
       case StoppedJournal.Read(StoppedJournal journal) ->
           new Journal(
-              journal.source(), journal.findFileAndAnchorProblems(home), Optional.of(home), false);
+              withEarlier(journal.source(), home),
+              journal.findFileAndAnchorProblems(home),
+              Optional.of(home),
+              false);
       case StoppedJournal.InUse inUse -> ifRunning.open();
+      case StoppedJournal.Missing missing when isOnlyInArchive(home) ->
+          openStoppedOr(home.archive(), () -> readFiles(home.archive()));
       case StoppedJournal.Missing missing -> emptyDamagedJournalOrThrow(home, missing);
     };
+  }
+
+  private static RecordSource withEarlier(RecordSource own, HomeLayout home) {
+    return new JournalHistory(own, openEarlier(JournalHistory.readPreviousEnds(own), home));
+  }
+
+  private static RecordSource openEarlier(List<HashChain> ends, HomeLayout home) {
+    Executor reader = Thread.ofPlatform().daemon().name("archive-reader")::start;
+    return JournalHistory.openEarlier(ends, home.archive().journal(), reader, ARCHIVE_PATIENCE)
+        .join();
+  }
+
+  /** Returns whether a handover has moved the journal, and mainnet has not begun the next one. */
+  private static boolean isOnlyInArchive(HomeLayout home) {
+    try {
+      List<HashChain> ends =
+          StoredJournalAnchor.read(home).map(JournalAnchor::before).orElse(List.of());
+      return JournalHistory.hasEarlier(openEarlier(ends, home));
+    } catch (StoreDamage | DiskFailure reportedAsFinding) {
+      return false;
+    }
   }
 
   /** The anchor is read first, so that it cannot name records that are newer than those read. */
@@ -170,7 +206,7 @@ public final class HomeJournal {
     RecordSource source = new GrowingFiles(files.source());
     List<Finding> findings = new ArrayList<>(files.damages());
     findings.addAll(anchor.compareWith(source));
-    return new Journal(source, findings, Optional.of(home), true);
+    return new Journal(withEarlier(source, home), findings, Optional.of(home), true);
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
@@ -23,6 +24,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.ExportFile;
 import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.journal.inspect.read.VerificationReport;
@@ -54,7 +56,24 @@ public record Journal(
   }
 
   Journal(RecordSource source, List<Finding> findings, Optional<HomeLayout> home, boolean running) {
-    this(source, findings, home, running, () -> ValidatorNames.NONE, Optional.empty());
+    this(
+        source,
+        addIfEarlierMissing(findings, source),
+        home,
+        running,
+        () -> ValidatorNames.NONE,
+        Optional.empty());
+  }
+
+  private static List<Finding> addIfEarlierMissing(List<Finding> findings, RecordSource source) {
+    return JournalHistory.lacksEarlier(source)
+        ? Stream.concat(findings.stream(), Stream.of(JournalHistory.MISSING)).toList()
+        : findings;
+  }
+
+  /** Returns whether the events from before a handover are missing. A finding says so. */
+  public boolean lacksEarlier() {
+    return findings.contains(JournalHistory.MISSING);
   }
 
   /** Returns a copy with these names, which are looked up when they are first needed. */
@@ -111,8 +130,13 @@ public record Journal(
   public static void requireStream(List<Journal> journals, String stream) {
     Set<String> known = new TreeSet<>();
     journals.forEach(journal -> known.addAll(journal.source().streams()));
-    if (!known.contains(stream) && journals.stream().noneMatch(Journal::isDamaged)) {
-      if (journals.stream().anyMatch(journal -> journal.omitsStream(stream))) {
+    if (known.stream().noneMatch(name -> Streams.is(name, stream))
+        && journals.stream().noneMatch(Journal::isDamaged)) {
+      if (journals.stream()
+          .anyMatch(
+              journal ->
+                  journal.omitsStream(stream)
+                      || (journal.lacksEarlier() && Streams.isKnown(Streams.storedName(stream))))) {
         throw OperatorError.cannotTell(
             lenientFormat(
                 "The stream '%s' is not among those that could be read: %s",

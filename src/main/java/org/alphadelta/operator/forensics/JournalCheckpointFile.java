@@ -9,6 +9,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyFile;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.journal.inspect.verify.SignedNote;
@@ -59,7 +60,7 @@ final class JournalCheckpointFile {
     List<Finding> findings = new ArrayList<>();
     for (SignedNote note : readNotes(file)) {
       if (isSigned(file, note, key)) {
-        parseCheckpoints(file, note)
+        JournalStreamCheckpoint.locate(parseCheckpoints(file, note), journal.source())
             .forEach(one -> compareStream(one, journal).ifPresent(findings::add));
       } else {
         String what = "the checkpoint is not signed by " + key;
@@ -71,6 +72,12 @@ final class JournalCheckpointFile {
 
   /** Anybody can claim that an audit was too long for a dump, so that never passes as intact. */
   private static Optional<Finding> compareStream(JournalStreamCheckpoint saved, Journal journal) {
+    if (Streams.isEarlier(saved.stream()) && journal.lacksEarlier()) {
+      return Optional.of(
+          Finding.of(
+              Finding.Kind.UNKNOWN,
+              "the checkpoint cannot be compared without the events from before the handover"));
+    }
     return journal.omitsStream(saved.stream())
         ? Optional.of(
             Finding.of(

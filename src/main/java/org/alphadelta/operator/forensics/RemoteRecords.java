@@ -64,11 +64,7 @@ record RemoteRecords(
         (isAdminPort ? ADMIN : PUBLIC) + sibling.map(name -> "?machine=" + name).orElse("");
     StreamsJson listed = node.get(path, StreamsJson.class, patience);
     return new RemoteRecords(
-        node,
-        isAdminPort,
-        sibling,
-        listed.streams().stream().distinct().sorted().toList(),
-        () -> {});
+        node, isAdminPort, sibling, listed.all().stream().distinct().sorted().toList(), () -> {});
   }
 
   /** Returns a copy that runs {@code check} before it asks for a page. */

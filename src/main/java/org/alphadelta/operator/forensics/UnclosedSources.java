@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
 import org.alphadelta.operator.access.CommandContext;
@@ -26,7 +27,9 @@ public final class UnclosedSources {
       throw OperatorError.no("The journal is damaged. Run 'adn journal verify'.");
     }
     List<SemanticCheck> checks = context.checks().stream().map(Supplier::get).toList();
-    Timeline.withoutAudit(journal.source())
+    Timeline.of(
+            journal.source(),
+            Streams.withoutEarlier(Streams.withoutAudit(journal.source().streams())))
         .forEachEvent(
             context.codecs(),
             (record, event) ->

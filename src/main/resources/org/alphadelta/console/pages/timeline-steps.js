@@ -3,6 +3,7 @@
 // A step is {name, lane, column, state, title, note, text, events}. Its state is 'done', 'active'
 // (under way), 'pending', 'failed', or 'unseen' (this node has no record of it and expects none).
 import { count, label, number } from '../format.js';
+import { isSwapEvent } from './timeline-upgrade.js';
 
 /** The columns that divide the timeline. Columns give the order of steps, not their times. */
 export const COLUMN = { ready: 3, votingEnds: 4, activation: 5, closing: 6, end: 10.5 };
@@ -45,6 +46,10 @@ function proposed(upgrade) {
 function checked(upgrade) {
   const events = upgrade.all('genesis-rebuilt', 'preflighted');
   const step = { name: 'checked', title: 'Genesis', events };
+  if (upgrade.events.length === 0) {
+    const text = 'This journal does not say whether the node rebuilt the genesis.';
+    return { ...step, state: 'unseen', note: '', text };
+  }
   if (events.length === 0) {
     const text = 'This node has not rebuilt the two new genesis blocks.';
     return { ...step, state: stateOf(upgrade, false), note: 'not rebuilt', text };
@@ -64,15 +69,20 @@ function votes(upgrade) {
     const text = `The upgrade certificate holds ${count(proven, 'Yes vote')}.`;
     return { ...step, state: 'done', note: `${proven} yes`, text };
   }
-  const last = upgrade.all('vote-cast', 'vote-abandoned').at(-1);
-  const own = last === upgrade.last('vote-cast') ? last?.fields?.ballot : undefined;
   return {
     ...step,
     state: isVoting(upgrade) ? 'active' : 'done',
     note: `${yes} yes, ${no} no`,
     text: `Votes on the chain: ${yes} Yes, ${no} No, ${abstain} Abstain.` +
-      (own ? ` This validator voted ${label(own)}.` : ''),
+      ownVoteSentences(upgrade),
   };
+}
+
+function ownVoteSentences({ ownVote: { counted, uncounted }, outcome }) {
+  const ballot = { yes: 'a Yes', no: 'a No', abstain: 'an Abstain' }[uncounted];
+  const soFar = outcome === 'open' ? ' so far' : '';
+  return (counted ? ` This validator voted ${label(counted)}.` : '') +
+    (ballot ? ` This validator cast ${ballot} that no block counted${soFar}.` : '');
 }
 
 function ready(upgrade) {
@@ -173,7 +183,7 @@ function activate(step) {
 /** Adds the events 'blocked' and 'resumed' to the steps that they held up. */
 function withObstacles(upgrade, steps) {
   const own = steps.filter((step) => step.name !== CLOSING.name);
-  const swapEvents = upgrade.events.filter((event) => event.stream === 'succession');
+  const swapEvents = upgrade.events.filter(isSwapEvent);
   const stepOf = (event) => own.find((step) => step.events.includes(event));
   const current = upgrade.outcome === 'approved'
     ? own.find((step) => step.state === 'active')

@@ -2,8 +2,8 @@
 
 /**
  * An upgrade, from its journal events. A node that joined later has only `certificate`, an item of
- * /network/genesis/certificate. Any event may be missing, because a journal can be retired, and any
- * event may lack its fields, because the mainnet build cannot decode the events of a swap.
+ * /network/genesis/certificate. Any event may be missing, because a journal can be retired, and a
+ * large event may lack its fields.
  */
 export class Upgrade {
   /** `status` is /v1/node/status, or null if no node is running. */
@@ -79,6 +79,27 @@ export class Upgrade {
     return { yes: sum('yes'), no: sum('no'), abstain: sum('abstain') };
   }
 
+  /**
+   * This validator's ballots: {counted, uncounted}. The second is the last one that it cast, if no
+   * block holds it. The oldest journals do not name the voter, and then the cast ballot counts.
+   */
+  get ownVote() {
+    const last = this.last('vote-cast', 'vote-abandoned', 'yes-dismissed');
+    const cast = last?.type === 'vote-cast' ? last.fields?.ballot : undefined;
+    const key = this.#ownKey;
+    if (!key) return { counted: cast };
+    // A node that catches up may know the decision without the blocks of the votes.
+    const hasLeft = this.last('activated')?.fields?.chosen === false ||
+      (cast === 'yes' && this.decision?.stayers?.members.every((member) => member.key !== key));
+    const recorded = this.all('vote-recorded').findLast((event) => event.fields?.voter === key);
+    const counted = hasLeft ? 'yes' : recorded?.fields.cast.ballot;
+    return { counted, uncounted: cast === counted ? undefined : cast };
+  }
+
+  get #ownKey() {
+    return this.last('vote-cast')?.fields?.voter || this.status?.validator?.key;
+  }
+
   /** How many validators have reported the genesis hashes that the proposal expects. */
   get ready() {
     const reports = this.all('readiness-recorded').filter((event) => event.fields);
@@ -91,7 +112,7 @@ export class Upgrade {
   /** The highest height of the source Alpha that the node, or else its journal, knows. */
   get height() {
     const heights = this.events
-      .filter((event) => event.stream !== 'succession')
+      .filter((event) => !isSwapEvent(event))
       .map(({ fields }) => (fields?.readiness ?? fields)?.height)
       .concat(this.proposal?.created_at_height, this.chain('source', 'alpha')?.height);
     return heights.map((height) => BigInt(height ?? 0)).reduce((a, b) => (a > b ? a : b));
@@ -107,12 +128,17 @@ export class Upgrade {
 
   #isMoving() {
     if (this.last('activated')) return true;
-    const isOwn = (member) => member.id === this.status?.first_key;
+    const isOwn = (member) => member.id === this.status?.first_key || member.key === this.#ownKey;
     if (this.last('dropped') || this.decision?.stayers?.members.some(isOwn)) {
       return false;
     }
     return Boolean(this.last('preflighted')) || this.last('vote-cast')?.fields?.ballot === 'yes';
   }
+}
+
+/** The streams from before a handover to mainnet have a prefix. */
+export function isSwapEvent({ stream }) {
+  return stream.endsWith('succession');
 }
 
 function sourceNameIn(terms) {

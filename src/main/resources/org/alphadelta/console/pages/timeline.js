@@ -70,7 +70,7 @@ class History {
     this.#wanted = wanted;
   }
 
-  /** Returns {isWhole, unreadable, upgrades, chosen}, with the newest upgrade first. */
+  /** Returns {isWhole, warnings, upgrades, chosen}, with the newest upgrade first. */
   async read() {
     await this.#outline.read();
     if (!this.#outline.isWhole) return { isWhole: false };
@@ -79,15 +79,17 @@ class History {
       this.#certificates = (await get('/network/genesis/certificate').catch(() => null))?.upgrades;
     }
     const unreadable = this.#outline.events.filter((it) => it.reading === 'unreadable').length;
+    const damage = `${format.count(unreadable, 'event')} cannot be read, so steps may be missing.`;
+    const warnings = [...(unreadable ? [damage] : []), ...await readMissingEvents()];
     const upgrades = this.#upgrades();
     const outline = choose(upgrades, this.#wanted);
-    if (!outline) return { isWhole: true, unreadable, upgrades };
+    if (!outline) return { isWhole: true, warnings, upgrades };
     const { id, certificate } = outline;
     if (!this.#stories.has(id)) this.#stories.set(id, new Selection({ subject: id }));
     const story = this.#stories.get(id);
     await story.read();
     const events = story.events.filter((event) => event.reading !== 'unreadable');
-    return { isWhole: story.isWhole, unreadable, upgrades, chosen: { id, events, certificate } };
+    return { isWhole: story.isWhole, warnings, upgrades, chosen: { id, events, certificate } };
   }
 
   #upgrades() {
@@ -100,16 +102,23 @@ class History {
   }
 }
 
+/** Returns the journal's own words if it lacks the events from before a handover. */
+async function readMissingEvents() {
+  const prefix = 'unchecked node 1: ';
+  return (await get('/v1/journal')).problems
+    .filter((text) => text.startsWith(prefix))
+    .map((text) => `Steps are not shown, because ${text.slice(prefix.length)}.`);
+}
+
 function choose(upgrades, wanted) {
   if (wanted) return upgrades.find((upgrade) => upgrade.id.startsWith(wanted));
   return upgrades.toSorted((a, b) => STAGES[a.stage].rank - STAGES[b.stage].rank)[0];
 }
 
-function page({ isWhole, unreadable, upgrades, chosen }, wanted, pace) {
+function page({ isWhole, warnings, upgrades, chosen }, wanted, pace) {
   if (!isWhole) return html`${ui.heading(TITLE)} ${ui.loading('the journal')}`;
-  const damage = `${format.count(unreadable, 'event')} cannot be read, so steps may be missing.`;
   return html`${ui.heading(TITLE, 'From the proposal to the new chains, as this node recorded it.')}
-    ${unreadable ? ui.notice('warning', damage) : nothing}
+    ${warnings.map((text) => ui.notice('warning', ui.foreign(text)))}
     ${upgrades.length > (chosen ? 1 : 0) ? choices(upgrades, chosen?.id) : nothing}
     ${chosen
       ? story(new Upgrade(chosen.id, chosen.events, chosen.certificate, node.status), pace)

@@ -285,6 +285,11 @@ public class MainnetHandoverIT {
     inUse.save(rival); // as if it had arrived before the node reached the activation block
     try (Adn.RunningNode again = asked.started(mainnet(home.root(), "rival-again"))) {
       asked.awaitAlphaBlocks(2);
+      asked.until(
+          again,
+          "/v1/journal/explain/upgrade",
+          told -> told.body().toString().contains("was handed over to the build"));
+      assertThat(upgrades("upgrade", "status", "--node", again.rest()).out()).contains(proposal);
       assertThat(asked.get(again, "/network/genesis/certificate").body().path("upgrades"))
           .singleElement()
           .satisfies(
@@ -298,6 +303,10 @@ public class MainnetHandoverIT {
     Path home = copy("verified");
     Adn.Outcome verified = upgrades("journal", "verify", "--home", home.toString());
     assertThat(verified.exitCode()).as(verified.out() + verified.err()).isZero();
+    Adn.Outcome withoutUpgradeCode =
+        Adn.process(Optional.of(mainnet), "journal", "verify", "--home", home.toString());
+    assertThat(withoutUpgradeCode.exitCode()).as(withoutUpgradeCode.out()).isZero();
+    assertThat(withoutUpgradeCode.out()).contains("unchecked succession 1");
 
     HomeLayout layout = new HomeLayout(home);
     Files.delete(layout.genesisCache());

@@ -161,6 +161,23 @@ public final class Histories {
         new CastBallot(Ballot.NO, 3, hash("no " + voter)));
   }
 
+  /** Returns a journal whose validator cast a Yes after these ballots of its own were counted. */
+  public static List<JournalRecord> withLostYes(List<Ballot> counted) {
+    List<GovernorEvent> events = new ArrayList<>(governor());
+    events.removeIf(
+        event ->
+            event instanceof GovernorEvent.VoteCast
+                || (event instanceof GovernorEvent.VoteRecorded vote
+                    && vote.voter().equals(Actors.v(4))));
+    counted.forEach(ballot -> events.add(1, vote(4, Role.GOVERNOR, ballot, 11)));
+    events.add(
+        events.size() - 1,
+        new GovernorEvent.VoteCast(CHAIN, PROPOSAL, Ballot.YES, Optional.of(Actors.v(4))));
+    List<JournalRecord> all = new ArrayList<>(stream("governor", events));
+    linked("ratifier", ratifier(), 2_000).forEach(linked -> all.add(linked.record()));
+    return all;
+  }
+
   public static List<RatifierEvent> ratifier() {
     return List.of(approved(PROPOSAL, 50, GOVERNORS, REMAINING));
   }

@@ -13,6 +13,7 @@ import org.alphadelta.core.Cid;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.CommandResult;
 import org.alphadelta.node.runtime.Pairs;
@@ -80,7 +81,7 @@ class UpgradeOrdersTest {
     node.order(new UpgradeProtocol.FetchParameters(Cid.ofContent(file)));
     new ParameterStore(new FileDisk(), new HomeLayout(directory)).write(file);
     node.order(new UpgradeProtocol.FetchParameters(Cid.ofContent(file)));
-    hears(new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.PARAMETERS));
+    hears(new UpgradeProtocol.Retry(Occasion.PARAMETERS));
   }
 
   @Test
@@ -96,7 +97,7 @@ class UpgradeOrdersTest {
             List.of()));
     assertThat(node.status().phase()).isEqualTo(NodePhase.BLOCKED);
     assertThat(retry()).isEqualTo(new CommandResult.Accepted(OLD.alpha().hash()));
-    hears(new UpgradeProtocol.Retry(UpgradeProtocol.Occasion.OPERATOR));
+    hears(new UpgradeProtocol.Retry(Occasion.OPERATOR));
     node.order(new UpgradeProtocol.NoUpgrade());
     assertThat(node.status().upgrade()).isEmpty();
   }

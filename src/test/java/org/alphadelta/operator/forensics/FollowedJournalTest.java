@@ -17,6 +17,7 @@ import org.alphadelta.cli.Typed;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.node.api.json.JournalApi.RecordsJson;
+import org.alphadelta.node.api.json.JournalApi.StreamsJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -29,20 +30,24 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FollowedJournalTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-  private static final String RECORDS = "GET /v1/admin/journal/streams/ratifier/records";
+  private static final String STREAMS = "GET /v1/admin/journal/streams";
 
   @TempDir private Path directory;
 
   /** Starts a fake node in this home that serves the given records of the ratifier stream. */
   private StubServer node(HomeLayout home, List<JournalRecord> ratifier) throws IOException {
+    return node(home, "ratifier", ratifier);
+  }
+
+  private StubServer node(HomeLayout home, String stream, List<JournalRecord> records)
+      throws IOException {
     StubServer node =
-        new StubServer()
-            .otherwise(200, Json.write(new RecordsJson("ratifier", 1, List.of())).utf8());
-    node.on("GET /v1/admin/journal/streams", 200, "{\"streams\":[\"ratifier\"]}");
-    for (JournalRecord record : ratifier) {
+        new StubServer().otherwise(200, Json.write(new RecordsJson(stream, 1, List.of())).utf8());
+    node.on(STREAMS, StreamsJson.of(List.of(stream)));
+    for (JournalRecord record : records) {
       RecordsJson page =
-          new RecordsJson("ratifier", record.sequence() + 1, List.of(record.canonical()));
-      node.on(RECORDS + "?from=" + record.sequence() + "&limit=500", page);
+          new RecordsJson(stream, record.sequence() + 1, List.of(record.canonical()));
+      node.on(STREAMS + "/" + stream + "/records?from=" + record.sequence() + "&limit=500", page);
     }
     AdminFile.write(
         home.adminFile(), node.port(), "token", URI.create(node.url()), Optional.empty());
@@ -70,6 +75,26 @@ class FollowedJournalTest {
     }
     assertThat(cli.err()).contains("two: ");
     assertThat(cli.out()).containsPattern("two +ratifier 3");
+  }
+
+  @Test
+  void printsNoEventAgainAfterAHandover() throws Exception {
+    List<JournalRecord> ratifier = Histories.decisions(3);
+    HomeLayout home =
+        new HomeLayout(JournalHome.of(directory.resolve("node1"), ratifier.subList(0, 2)));
+    Files.createDirectories(home.adminFile().getParent());
+    Typed cli = new Typed();
+    String[] follow = {"journal", "show", "-f", "--limit=3", "--home", home.root().toString()};
+    Thread tail =
+        Thread.startVirtualThread(
+            () -> new Cli().root(cli.shell().out(), cli.shell().err()).execute(follow));
+    await().atMost(PATIENCE).until(() -> cli.out().lines().count() == 2);
+    try (HomeLock lock = HomeLock.acquire(home);
+        StubServer mainnet =
+            node(home, "earlier.ratifier", Json.mapList(ratifier, JournalRecord::asEarlier))) {
+      assertThat(tail.join(PATIENCE)).isTrue();
+    }
+    assertThat(cli.out().lines().toList().getLast()).contains("earlier.ratifier 3");
   }
 
   @Test

@@ -92,7 +92,7 @@ class RemoteRecordsTest {
         "time_millis":1,"previous":"HASH","link":"HASH","payload":"","reading":"known","sentence":""}]}
         """;
     StubServer node = new StubServer().otherwise(200, page.replace("HASH", "0".repeat(64)));
-    node.on("GET /v1/journal/streams", new StreamsJson(List.of("governor")));
+    node.on("GET /v1/journal/streams", StreamsJson.of(List.of("governor")));
     return node;
   }
 

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.alphadelta.app.Upgrades;
 import org.alphadelta.chaos.history.Claim;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -28,7 +27,7 @@ import org.alphadelta.storage.disk.HomeLayout;
  * event stream of a process that dies lacks its last records. Only the loop's thread may call it.
  */
 final class JournalClaims {
-  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(Upgrades.codecs());
+  private static final EventCodecs CODECS = NodeEvents.codecs();
 
   private final RunContext run;
   private final NodeHome node;

@@ -22,7 +22,7 @@ import org.alphadelta.protocol.governance.governor.RatifierEvent;
 record JournalFacts(Homes homes, NodeHome node) {
   private static final EventCodecs CODECS = NodeEvents.codecs();
 
-  /** Decodes an event of any version. Returns empty for the steps of an upgrade. */
+  /** Decodes an event of any version. Returns empty for an unknown type. */
   static Optional<Canonical> decode(EventJson record) {
     return switch (CODECS.decode(record.manifest(), record.payload())) {
       case EventReading.Known known -> Optional.of(known.event());

@@ -40,11 +40,6 @@ public final class BuildCalls {
   }
 
   @Replaces(Upgrades.class)
-  public static List<?> codecs() {
-    return unlessMainnet(Upgrades.codecs(), List.of());
-  }
-
-  @Replaces(Upgrades.class)
   public static List<?> journalChecks() {
     return unlessMainnet(Upgrades.journalChecks(), List.of());
   }

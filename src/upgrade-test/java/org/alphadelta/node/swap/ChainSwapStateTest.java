@@ -14,22 +14,24 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.journal.ChainSwapEvent;
+import org.alphadelta.journal.ChainSwapEvent.Activated;
+import org.alphadelta.journal.ChainSwapEvent.AlphaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStable;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Blocked;
+import org.alphadelta.journal.ChainSwapEvent.Completed;
+import org.alphadelta.journal.ChainSwapEvent.DeltaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.DeltaStarted;
+import org.alphadelta.journal.ChainSwapEvent.HandedOver;
+import org.alphadelta.journal.ChainSwapEvent.Preflighted;
+import org.alphadelta.journal.ChainSwapEvent.Resumed;
+import org.alphadelta.journal.ChainSwapEvent.SourceClosed;
+import org.alphadelta.journal.Obstacle;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.UpgradeProtocol;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.node.runtime.UpgradeStep;
-import org.alphadelta.node.swap.ChainSwapEvent.Activated;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStable;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Blocked;
-import org.alphadelta.node.swap.ChainSwapEvent.Completed;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.HandedOver;
-import org.alphadelta.node.swap.ChainSwapEvent.Preflighted;
-import org.alphadelta.node.swap.ChainSwapEvent.Resumed;
-import org.alphadelta.node.swap.ChainSwapEvent.SourceClosed;
 import org.alphadelta.protocol.genesis.Succession;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
@@ -46,7 +48,7 @@ class ChainSwapStateTest {
   private static final SwapWorld MAINNET = new SwapWorld(NetworkId.MAINNET, List.of(1, 2, 3, 5));
   private static final Hash HEAD = SwapWorld.hash("a head");
   private static final Obstacle OBSTACLE =
-      Obstacle.ofGenesisMismatch(ChainKind.ALPHA, "state_root", "aa", "bb");
+      Obstacles.ofGenesisMismatch(ChainKind.ALPHA, "state_root", "aa", "bb");
 
   /**
    * A starting step, a command, and the expected event. An empty event means that nothing happens.
@@ -212,7 +214,7 @@ class ChainSwapStateTest {
   void aDifferentObstacleIsJournaled() {
     ChainSwapState state = decided(at(WORLD, "activated"), question(WORLD, "check obstructed"));
     Obstacle other =
-        Obstacle.ofMissingParameters(ChainKind.DELTA, WORLD.proposal.terms().deltaParams());
+        Obstacles.ofMissingParameters(ChainKind.DELTA, WORLD.proposal.terms().deltaParams());
 
     SwapDecision decision =
         state.decide(

@@ -34,6 +34,7 @@ import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.PinFile;
 import org.alphadelta.node.runtime.Journaling;
@@ -48,7 +49,6 @@ import org.alphadelta.node.runtime.UpgradeProtocol.DeltaClosed;
 import org.alphadelta.node.runtime.UpgradeProtocol.FetchParameters;
 import org.alphadelta.node.runtime.UpgradeProtocol.NoUpgrade;
 import org.alphadelta.node.runtime.UpgradeProtocol.Notification;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.node.runtime.UpgradeProtocol.Prepare;
 import org.alphadelta.node.runtime.UpgradeProtocol.Progress;
 import org.alphadelta.node.runtime.UpgradeProtocol.Recovered;
@@ -76,7 +76,7 @@ class ChainSwapTest {
   private static final SwapWorld WORLD = new SwapWorld();
   private static final StartAlpha START =
       new StartAlpha(WORLD.target, Optional.of(WORLD.attestation(WORLD.target, 1)));
-  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs();
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir private Path home;

@@ -20,7 +20,7 @@ class EarlyPreflightTest {
   private final List<Hash> checked = new ArrayList<>();
   private Duration now = Duration.ZERO;
   private Duration takes = Duration.ZERO;
-  private RebuiltPair found = new RebuiltPair.Obstructed(Obstacle.ofLowDiskSpace(100));
+  private RebuiltPair found = new RebuiltPair.Obstructed(Obstacles.ofLowDiskSpace(100));
   private final EarlyPreflight foresight =
       new EarlyPreflight(
           (source, proposal) -> {

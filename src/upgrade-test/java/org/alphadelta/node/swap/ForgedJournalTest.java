@@ -14,6 +14,8 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.journal.ChainSwapEvent.Activated;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStable;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.HashChain;
@@ -24,8 +26,6 @@ import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.VerificationReport;
 import org.alphadelta.journal.inspect.verify.JournalVerifier;
-import org.alphadelta.node.swap.ChainSwapEvent.Activated;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStable;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.BallotCount;
@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * records but has no keys.
  */
 class ForgedJournalTest {
-  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs();
   private static final JournalVerifier VERIFIER =
       new JournalVerifier(
           CODECS, Ed25519.verifier(), List.of(() -> new SuccessionCheck(Ed25519.verifier())));

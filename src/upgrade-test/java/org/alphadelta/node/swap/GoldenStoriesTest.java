@@ -13,6 +13,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
@@ -39,7 +40,7 @@ class GoldenStoriesTest {
   private static final Path GOLDEN =
       Path.of(System.getProperty("adn.basedir", "."), "src/test/resources/golden/stories.txt");
 
-  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs();
 
   private final Map<String, String> stories = new LinkedHashMap<>();
 

@@ -14,6 +14,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HashChain;
@@ -21,8 +22,9 @@ import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.journal.Obstacle;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.journal.Streams;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.governance.Approval;
 import org.alphadelta.protocol.governance.Ballot;
@@ -49,7 +51,7 @@ final class JournalBook {
   private static final Obstacle FULL =
       Obstacle.of(Obstacle.Kind.DISK_FAILED, "chains", "no space left", "1 GiB");
 
-  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs();
   private static final BallotCount NONE = BallotCount.NONE;
   private static final BallotCount GOVERNORS = new BallotCount(3, 1, 0);
   private static final BallotCount PUBLICS = new BallotCount(1, 0, 0);

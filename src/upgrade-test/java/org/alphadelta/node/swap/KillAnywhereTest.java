@@ -18,6 +18,7 @@ import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.storage.chain.ChainPointer;

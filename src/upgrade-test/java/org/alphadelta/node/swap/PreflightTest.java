@@ -16,6 +16,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.home.PreflightResult.Answer;
@@ -128,12 +129,12 @@ class PreflightTest {
     Optional<Launcher> launcher = Optional.of(new Launcher(home.resolve("adn")));
     Predicate<NetworkId> runs = BuildInfo.Kind.NETWORK_UPGRADES::canRun;
 
-    assertThat(Obstacle.checkInstalledBuilds(runs, launcher, target).map(Obstacle::kind))
+    assertThat(Obstacles.checkInstalledBuilds(runs, launcher, target).map(Obstacle::kind))
         .contains(Obstacle.Kind.OTHER_BUILD);
 
     Files.createDirectories(home.resolve(installed).getParent());
     Files.createFile(home.resolve(installed));
-    assertThat(Obstacle.checkInstalledBuilds(runs, launcher, target)).isEmpty();
+    assertThat(Obstacles.checkInstalledBuilds(runs, launcher, target)).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.alphadelta.node.swap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.UpgradeProtocol;
 

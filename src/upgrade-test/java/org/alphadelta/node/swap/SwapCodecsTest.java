@@ -12,14 +12,16 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.CanonicalWriter;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.crypto.Ed25519;
+import org.alphadelta.journal.ChainSwapEvent;
+import org.alphadelta.journal.ChainSwapEvent.Activated;
 import org.alphadelta.journal.EventCodec;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvents;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
-import org.alphadelta.node.swap.ChainSwapEvent.Activated;
+import org.alphadelta.journal.Obstacle;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.governance.BallotCount;
 import org.alphadelta.protocol.governance.governor.RatifierEvent;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 class SwapCodecsTest {
   private static final SwapWorld WORLD = new SwapWorld();
-  private static final EventCodecs CODECS = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
+  private static final EventCodecs CODECS = NodeEvents.codecs();
 
   private static List<ChainSwapEvent> everyEvent() {
     List<ChainSwapEvent> events = new ArrayList<>(ChainSwapStateTest.events(WORLD, 3));
@@ -81,11 +83,15 @@ class SwapCodecsTest {
 
   @Test
   void everyKindOfEventHasACodec() {
-    assertThat(SwapCodecs.ALL.stream().<Class<?>>map(EventCodec::type).toList())
+    assertThat(
+            CODECS.all().stream()
+                .<Class<?>>map(EventCodec::type)
+                .filter(ChainSwapEvent.class::isAssignableFrom)
+                .toList())
         .containsExactlyInAnyOrder(ChainSwapEvent.class.getPermittedSubclasses());
   }
 
-  private static final EventCodecs ALL = NodeEvents.codecs().withCodecs(SwapCodecs.ALL);
+  private static final EventCodecs ALL = NodeEvents.codecs();
 
   @Test
   void theWholeStoryOfAnUpgradeIsSound() {

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.swap;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -13,7 +14,13 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.journal.EventCodecs;
+import org.alphadelta.journal.Obstacle;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.JournalHistory;
+import org.alphadelta.journal.inspect.read.OwnVotes;
+import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
@@ -24,9 +31,7 @@ import org.alphadelta.node.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.node.swap.ChainSwap;
-import org.alphadelta.node.swap.ChainSwapEvent;
 import org.alphadelta.node.swap.ChainSwapState;
-import org.alphadelta.node.swap.Obstacle;
 import org.alphadelta.node.swap.Upgrade;
 import org.alphadelta.node.swap.UpgradeStatusText;
 import org.alphadelta.operator.access.HomeFiles;
@@ -35,6 +40,7 @@ import org.alphadelta.operator.client.Watch;
 import org.alphadelta.operator.forensics.Journal;
 import org.alphadelta.operator.proposal.ProposalLookup;
 import org.alphadelta.protocol.governance.ProposalStatus;
+import org.alphadelta.protocol.governance.governor.RatifierEvent;
 import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,18 +70,24 @@ final class UpgradeStatusCommand extends AdnCommand {
         home.isPresent()
             ? NodeOption.findRunningNode(home.get(), context())
             : Optional.of(where.publicClient(context()));
-    Optional<Journal> journal =
+    Optional<Journal> stopped =
         node.isEmpty()
             ? Optional.of(Journal.ofHome(home.get().root(), context()))
             : Optional.empty();
+    Supplier<Journal> journal = () -> stopped.orElseGet(() -> Journal.ofNode(node.orElseThrow()));
+    // A mainnet node carries out no upgrade, so only its journal knows the earlier ones.
     Supplier<UpgradesJson> upgrades =
         () ->
-            journal
-                .map(found -> readUpgrades(found, context().codecs()))
-                .orElseGet(() -> node.orElseThrow().get("/v1/upgrades", UpgradesJson.class));
+            node.map(running -> running.get("/v1/upgrades", UpgradesJson.class))
+                .filter(json -> !json.upgrades().isEmpty())
+                .orElseGet(() -> readUpgrades(journal.get(), context().codecs()));
     if (!watches) {
       printUpgrades(upgrades.get(), node);
-      node.flatMap(UpgradeStatusCommand::describeIfLeftBehind).ifPresent(this::printNote);
+      Optional<String> behind = node.flatMap(UpgradeStatusCommand::describeIfLeftBehind);
+      if (behind.isPresent() || stopped.isPresent()) {
+        describeUncountedVote(journal.get()).ifPresent(this::printNote);
+      }
+      behind.ifPresent(this::printNote);
       return ExitCode.DONE;
     }
     if (node.isEmpty()) {
@@ -101,7 +113,9 @@ final class UpgradeStatusCommand extends AdnCommand {
           describeIfLeftBehind(node.get())
               .ifPresent(
                   behind -> {
-                    throw OperatorError.no(behind);
+                    throw OperatorError.no(
+                        describeUncountedVote(journal.get()).map(vote -> vote + " ").orElse("")
+                            + behind);
                   });
           return isDone;
         },
@@ -172,6 +186,35 @@ final class UpgradeStatusCommand extends AdnCommand {
     return Optional.empty();
   }
 
+  /** Says so if the newest approved proposal lacks the last vote that this validator cast. */
+  private Optional<String> describeUncountedVote(Journal journal) {
+    OwnVotes own = new OwnVotes();
+    List<Hash> approved = new ArrayList<>();
+    Timeline.of(
+            journal.source(),
+            List.of(
+                Streams.GOVERNOR,
+                Streams.RATIFIER,
+                Streams.VALIDATORS,
+                Streams.NODE,
+                Streams.SUCCESSION))
+        .forEachEvent(
+            context().codecs(),
+            (record, event) -> {
+              own.onEvent(record, event);
+              if (event instanceof RatifierEvent.ProposalApproved approval) {
+                approved.addFirst(approval.proposal());
+              }
+            });
+    return approved.stream()
+        .findFirst()
+        .filter(id -> own.findUncounted(id).isPresent())
+        .flatMap(
+            id ->
+                own.describe(id)
+                    .map(did -> "On proposal " + id.brief() + ", this validator " + did + "."));
+  }
+
   private static List<ConditionJson> fetchConditions(NodeHttpClient node) {
     try {
       return node.get("/v1/node/status", StatusJson.class).conditions();
@@ -197,26 +240,45 @@ final class UpgradeStatusCommand extends AdnCommand {
 
   /** Builds from the journal what a node answers to {@code /v1/upgrades}. */
   private static UpgradesJson readUpgrades(Journal journal, EventCodecs codecs) {
+    if (journal.lacksEarlier()) {
+      throw OperatorError.cannotTell(
+          "This node's upgrades are unknown, because " + JournalHistory.MISSING.what() + ".");
+    }
+    boolean isOnMainnet = JournalHistory.hasEarlier(journal.source());
+    String stream = isOnMainnet ? Streams.earlier(ChainSwap.STREAM) : ChainSwap.STREAM;
     ChainSwapState state = ChainSwapState.EMPTY;
-    for (ChainSwapEvent event :
-        journal.readEvents(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
+    for (ChainSwapEvent event : journal.readEvents(stream, ChainSwapEvent.class, codecs)) {
       state = state.withEvent(event);
     }
     return new UpgradesJson(
         Stream.concat(state.upgradeForStatus().stream(), state.knownUpgrades().stream())
             .distinct()
-            .map(UpgradeStatusCommand::toJson)
+            .map(
+                upgrade ->
+                    toJson(
+                        upgrade,
+                        isOnMainnet ? describePast(upgrade) : UpgradeStatusText.describe(upgrade)))
             .toList());
   }
 
-  private static UpgradeJson toJson(Upgrade upgrade) {
+  /** Describes an upgrade from before the handover, which has no next step. */
+  private static String describePast(Upgrade upgrade) {
+    if (upgrade.step() == UpgradeStep.HANDED_OVER) {
+      return "The mainnet build has taken over this home, on " + upgrade.target() + ".";
+    }
+    return upgrade.step() == UpgradeStep.COMPLETED
+        ? "This node moved to " + upgrade.target() + ", and has left it since."
+        : "The upgrade was at this step when the home moved to mainnet.";
+  }
+
+  private static UpgradeJson toJson(Upgrade upgrade, String sentence) {
     return new UpgradeJson(
         upgrade.proposal(),
         upgrade.label(),
         Optional.of(PairJson.of(upgrade.target())),
         upgrade.obstacle().map(Obstacle::sentence),
         upgrade.obstacle().map(Obstacle::code),
-        UpgradeStatusText.describe(upgrade));
+        sentence);
   }
 
   private static List<String> formatUpgrades(

@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.runtime.UpgradeProtocol.Foreseen;
 import org.alphadelta.node.runtime.UpgradeProtocol.Supported;
 import org.alphadelta.protocol.governance.Proposal;

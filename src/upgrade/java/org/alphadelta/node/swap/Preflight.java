@@ -14,6 +14,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.config.IpfsKeys;
 import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.home.PreflightResult.Answer;
@@ -97,7 +98,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
 
   /** Checks that this build can run the network of an upgrade that needs no handover. */
   public static Check checkBuild(Predicate<NetworkId> runs, ProposalTerms terms) {
-    return Obstacle.checkRunningBuild(runs, UpgradeCertificates.successor(terms))
+    return Obstacles.checkRunningBuild(runs, UpgradeCertificates.successor(terms))
         .map(obstacle -> new Check("build", Answer.FAILS, obstacle.sentence()))
         .orElseGet(() -> new Check("build", Answer.OK, "runs " + terms.targetNetwork()));
   }
@@ -140,7 +141,7 @@ public record Preflight(NodeEnvironment environment, int freeSpaceMib, boolean i
           checks.add(
               new Check(
                   "genesis",
-                  obstacle.missingFile().isPresent() ? Answer.NOT_YET : Answer.FAILS,
+                  Obstacles.findMissingFile(obstacle).isPresent() ? Answer.NOT_YET : Answer.FAILS,
                   obstacle.sentence()));
     }
     return checks;

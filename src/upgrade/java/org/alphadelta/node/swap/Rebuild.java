@@ -7,6 +7,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -53,25 +54,25 @@ final class Rebuild {
 
   private Parameters readParameters(ChainKind kind, Cid cid) {
     return switch (files.apply(cid)) {
-      case ParameterStore.Absent absent -> new Obstructed(Obstacle.ofMissingParameters(kind, cid));
+      case ParameterStore.Absent absent -> new Obstructed(Obstacles.ofMissingParameters(kind, cid));
       case ParameterStore.Damaged damaged ->
-          new Obstructed(Obstacle.ofDamagedParameters(kind, cid, damaged.reason()));
+          new Obstructed(Obstacles.ofDamagedParameters(kind, cid, damaged.reason()));
       case ParameterStore.Found found ->
           switch (GenesisParameters.CODEC.decode(found.content())) {
             case Decoded.Malformed<GenesisParameters>(var rejection) ->
                 new Obstructed(
-                    Obstacle.ofMalformedParameters(
+                    Obstacles.ofMalformedParameters(
                         kind, "a malformed file (" + rejection.sentence() + ")"));
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) when value.kind() == kind ->
                 value
                     .stored()
                     .filter(accounts -> !state.hasValidatedAccounts(accounts))
                     .<Parameters>map(
-                        it -> new Obstructed(Obstacle.ofMissingAccounts(kind, cid, it)))
+                        it -> new Obstructed(Obstacles.ofMissingAccounts(kind, cid, it)))
                     .orElseGet(() -> new Found(value));
             case Decoded.Ok<GenesisParameters>(GenesisParameters value) ->
                 new Obstructed(
-                    Obstacle.ofMalformedParameters(kind, "genesis parameters of " + value.kind()));
+                    Obstacles.ofMalformedParameters(kind, "genesis parameters of " + value.kind()));
           };
     };
   }
@@ -82,10 +83,10 @@ final class Rebuild {
     return GenesisGenerator.firstDifference(pair.alpha().header(), terms.alphaHeader())
         .or(() -> GenesisGenerator.firstDifference(pair.delta().header(), terms.deltaHeader()))
         .or(() -> GenesisGenerator.check(pair))
-        .map(Obstacle::ofInvalidGenesis)
+        .map(Obstacles::ofInvalidGenesis)
         .or(() -> checkHash(ChainKind.ALPHA, pair.alpha().hash(), terms.alphaExpectedHash()))
         .or(() -> checkHash(ChainKind.DELTA, pair.delta().hash(), terms.deltaExpectedHash()))
-        .or(() -> pair.checkRulesVersionSupported().map(Obstacle::ofUnknownRules))
+        .or(() -> pair.checkRulesVersionSupported().map(Obstacles::ofUnknownRules))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> new RebuiltPair.Ready(pair));
   }
@@ -93,6 +94,6 @@ final class Rebuild {
   private static Optional<Obstacle> checkHash(ChainKind kind, Hash is, Hash wanted) {
     return is.equals(wanted)
         ? Optional.empty()
-        : Optional.of(Obstacle.ofGenesisMismatch(kind, "hash", is.hex(), wanted.hex()));
+        : Optional.of(Obstacles.ofGenesisMismatch(kind, "hash", is.hex(), wanted.hex()));
   }
 }

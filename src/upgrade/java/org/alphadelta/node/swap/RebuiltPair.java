@@ -1,5 +1,6 @@
 package org.alphadelta.node.swap;
 
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.protocol.genesis.GenesisPair;
 
 /**

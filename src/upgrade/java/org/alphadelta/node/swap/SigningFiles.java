@@ -13,6 +13,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.consensus.signing.SignState;
@@ -50,14 +51,14 @@ record SigningFiles(NodeEnvironment environment) {
     try {
       outcome = attestationSlot(upgrade.target(), key).attest(pair, key);
     } catch (SignerUnavailable | SignerRefused notNow) {
-      return Optional.of(Obstacle.ofAwaitedSigner(String.valueOf(notNow.getMessage())));
+      return Optional.of(Obstacles.ofAwaitedSigner(String.valueOf(notNow.getMessage())));
     }
     return switch (outcome) {
       case AttestationSlot.Recorded recorded -> Optional.empty();
       case AttestationSlot.KeyMissing missing -> Optional.empty();
       case AttestationSlot.Refused refused ->
           Optional.of(
-              Obstacle.ofConflictingAttestation(
+              Obstacles.ofConflictingAttestation(
                   refused.earlier().attestation().pair(), upgrade.target()));
     };
   }
@@ -76,7 +77,7 @@ record SigningFiles(NodeEnvironment environment) {
       requireSignStates(upgrade, validator);
     }
     if (!environment.signStates().orElseThrow().tryCreate(upgrade.target(), false)) {
-      return Optional.of(Obstacle.ofRecoveryNeeded(upgrade.target()));
+      return Optional.of(Obstacles.ofRecoveryNeeded(upgrade.target()));
     }
     // A crash may have come between a rename and the sync of its directory, so always sync.
     environment.disk().syncDirectory(environment.home().signing());

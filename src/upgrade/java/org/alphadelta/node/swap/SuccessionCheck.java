@@ -20,26 +20,28 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.ChainSwapEvent;
+import org.alphadelta.journal.ChainSwapEvent.Activated;
+import org.alphadelta.journal.ChainSwapEvent.AlphaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStable;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Blocked;
+import org.alphadelta.journal.ChainSwapEvent.Completed;
+import org.alphadelta.journal.ChainSwapEvent.DeltaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.DeltaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Dropped;
+import org.alphadelta.journal.ChainSwapEvent.HandedOver;
+import org.alphadelta.journal.ChainSwapEvent.Preflighted;
+import org.alphadelta.journal.ChainSwapEvent.Resumed;
+import org.alphadelta.journal.ChainSwapEvent.SourceClosed;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.journal.inspect.read.Findings;
 import org.alphadelta.journal.inspect.verify.BlockClaim;
 import org.alphadelta.journal.inspect.verify.RecordedGovernance;
 import org.alphadelta.journal.inspect.verify.SemanticCheck;
 import org.alphadelta.node.runtime.UpgradeStep;
-import org.alphadelta.node.swap.ChainSwapEvent.Activated;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStable;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Blocked;
-import org.alphadelta.node.swap.ChainSwapEvent.Completed;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Dropped;
-import org.alphadelta.node.swap.ChainSwapEvent.HandedOver;
-import org.alphadelta.node.swap.ChainSwapEvent.Preflighted;
-import org.alphadelta.node.swap.ChainSwapEvent.Resumed;
-import org.alphadelta.node.swap.ChainSwapEvent.SourceClosed;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
@@ -101,6 +103,11 @@ public final class SuccessionCheck implements SemanticCheck {
    * upgrade. Between the upgrade's approval and its {@code AlphaStarted} event, both the old and
    * the new pair are valid, because the file is changed before that event is written.
    */
+  @Override
+  public boolean checksUpgradeSteps() {
+    return true;
+  }
+
   @Override
   public Set<GenesisPairId> possiblyRunningPairs() {
     return running;

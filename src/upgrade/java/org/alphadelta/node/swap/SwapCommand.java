@@ -6,6 +6,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeVerdict;
 import org.alphadelta.protocol.governance.ProposalTerms;

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.List;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /** The result of a {@link SwapCommand}. */

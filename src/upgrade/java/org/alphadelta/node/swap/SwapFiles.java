@@ -12,6 +12,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
@@ -116,7 +117,7 @@ public final class SwapFiles {
     }
     long needed = stores + FreeSpaceCheck.FLOOR_MIB;
     long free = Volumes.freeBytes(environment.home().chains()) >> 20;
-    return free < needed ? Optional.of(Obstacle.ofLowDiskSpace(needed)) : Optional.empty();
+    return free < needed ? Optional.of(Obstacles.ofLowDiskSpace(needed)) : Optional.empty();
   }
 
   /** Returns the disk space, in MiB, that the new chains need for accounts that are not listed. */
@@ -366,6 +367,6 @@ public final class SwapFiles {
 
   private Obstacle logAndConvertToObstacle(DiskFailure failure) {
     LogCode.STORAGE_WRITE_FAILED.log("the upgrade cannot use the disk: {}", failure.getMessage());
-    return Obstacle.ofDiskFailure(environment.home(), failure);
+    return Obstacles.ofDiskFailure(environment.home(), failure);
   }
 }

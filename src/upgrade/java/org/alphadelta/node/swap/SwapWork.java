@@ -16,6 +16,22 @@ import org.alphadelta.core.Signer;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.ChainSwapEvent;
+import org.alphadelta.journal.ChainSwapEvent.Activated;
+import org.alphadelta.journal.ChainSwapEvent.AlphaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStable;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Blocked;
+import org.alphadelta.journal.ChainSwapEvent.Completed;
+import org.alphadelta.journal.ChainSwapEvent.DeltaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.DeltaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Dropped;
+import org.alphadelta.journal.ChainSwapEvent.HandedOver;
+import org.alphadelta.journal.ChainSwapEvent.Preflighted;
+import org.alphadelta.journal.ChainSwapEvent.Resumed;
+import org.alphadelta.journal.ChainSwapEvent.SourceClosed;
+import org.alphadelta.journal.Obstacle;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.UpgradeProtocol;
@@ -28,7 +44,6 @@ import org.alphadelta.node.runtime.UpgradeProtocol.FetchParameters;
 import org.alphadelta.node.runtime.UpgradeProtocol.HandOver;
 import org.alphadelta.node.runtime.UpgradeProtocol.NoUpgrade;
 import org.alphadelta.node.runtime.UpgradeProtocol.Notification;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.node.runtime.UpgradeProtocol.Prepare;
 import org.alphadelta.node.runtime.UpgradeProtocol.Progress;
 import org.alphadelta.node.runtime.UpgradeProtocol.Recovered;
@@ -38,19 +53,6 @@ import org.alphadelta.node.runtime.UpgradeProtocol.StartAlpha;
 import org.alphadelta.node.runtime.UpgradeProtocol.StartDelta;
 import org.alphadelta.node.runtime.UpgradeProtocol.Supported;
 import org.alphadelta.node.runtime.UpgradeStep;
-import org.alphadelta.node.swap.ChainSwapEvent.Activated;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStable;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Blocked;
-import org.alphadelta.node.swap.ChainSwapEvent.Completed;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Dropped;
-import org.alphadelta.node.swap.ChainSwapEvent.HandedOver;
-import org.alphadelta.node.swap.ChainSwapEvent.Preflighted;
-import org.alphadelta.node.swap.ChainSwapEvent.Resumed;
-import org.alphadelta.node.swap.ChainSwapEvent.SourceClosed;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.protocol.governance.Proposal;
 
@@ -317,9 +319,9 @@ final class SwapWork {
 
   /** Checks whether this machine could carry out a proposal. */
   RebuiltPair runPreflight(GenesisPairId source, Proposal proposal) {
-    return Obstacle.checkInstalledBuilds(
+    return Obstacles.checkInstalledBuilds(
             runs, Launcher.ofProcess(), UpgradeCertificates.successor(proposal.terms()))
-        .or(() -> Obstacle.checkClock(clockAheadMillis))
+        .or(() -> Obstacles.checkClock(clockAheadMillis))
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> files.runPreflight(source, proposal.terms()));
   }
@@ -343,7 +345,7 @@ final class SwapWork {
    * nor hand over to it stores nothing, and returns that obstacle.
    */
   private RebuiltPair storeCertificateAndRebuild(Upgrade due) {
-    return Obstacle.checkRunningBuild(runs, due.target())
+    return Obstacles.checkRunningBuild(runs, due.target())
         .<RebuiltPair>map(RebuiltPair.Obstructed::new)
         .orElseGet(() -> files.storeCertificateAndRebuild(due));
   }
@@ -374,7 +376,7 @@ final class SwapWork {
   }
 
   private static List<Notification> missingFileRequests(Upgrade upgrade) {
-    return upgrade.obstacle().flatMap(Obstacle::missingFile).stream()
+    return upgrade.obstacle().flatMap(Obstacles::findMissingFile).stream()
         .<Notification>map(FetchParameters::new)
         .toList();
   }

@@ -5,6 +5,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.Obstacle;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.governance.ProposalTerms;

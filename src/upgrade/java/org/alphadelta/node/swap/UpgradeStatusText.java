@@ -3,23 +3,11 @@ package org.alphadelta.node.swap;
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.Optional;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
+import org.alphadelta.journal.Obstacle;
 
 /** Describes the state of an upgrade and its next step for users. */
 public final class UpgradeStatusText {
   private UpgradeStatusText() {}
-
-  /**
-   * Describes what triggered the retry that unblocked an upgrade, such as "after an automatic
-   * retry". The text completes the sentence "The upgrade resumed ...".
-   */
-  static String describe(Occasion occasion) {
-    return switch (occasion) {
-      case TIME -> "after an automatic retry";
-      case OPERATOR -> "after the operator requested a retry";
-      case PARAMETERS -> "after a parameter file was fetched";
-    };
-  }
 
   public static String describe(Upgrade upgrade) {
     Optional<Obstacle> obstacle = upgrade.obstacle();

@@ -36,7 +36,7 @@ public final class ChangeStory {
   private ChangeStory(RecordSource source, EventCodecs codecs) {
     this.source = source;
     this.codecs = codecs;
-    Timeline.of(source, List.of(Streams.VALIDATORS))
+    Timeline.withEarlier(source, List.of(Streams.VALIDATORS))
         .forEachEvent(
             codecs,
             (record, event) -> {
@@ -144,7 +144,7 @@ public final class ChangeStory {
   /** Old journals have the requests in the stream {@code node}. */
   private void addAdminRequestSentences(Set<Hash> changes, Story.Draft draft) {
     CitedRequests requests = new CitedRequests(draft);
-    Timeline.of(source, List.of(Streams.NODE, Streams.AUDIT))
+    Timeline.withEarlier(source, List.of(Streams.NODE, Streams.AUDIT))
         .forEachEvent(
             codecs,
             (record, event) -> {

@@ -41,7 +41,7 @@ public final class NodeStories {
    */
   public static Story explainJoin(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
-    Timeline.of(source, List.of(Streams.GENESIS, Streams.NODE))
+    Timeline.withEarlier(source, List.of(Streams.GENESIS, Streams.NODE))
         .forEachEvent(
             codecs,
             (record, event) -> {
@@ -82,7 +82,7 @@ public final class NodeStories {
     List<EventId> proofs = new ArrayList<>();
     Multiset<List<Object>> pieces = HashMultiset.create();
     List<Story.Sentence> limits = new ArrayList<>();
-    Timeline.of(
+    Timeline.withEarlier(
             source,
             List.of(
                 Streams.GENESIS,

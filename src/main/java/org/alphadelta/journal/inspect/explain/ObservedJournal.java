@@ -1,5 +1,6 @@
 package org.alphadelta.journal.inspect.explain;
 
+import com.google.common.collect.Maps;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -201,11 +202,11 @@ public final class ObservedJournal {
 
   private static Stream<JournalRecord> readNewest(
       RecordSource source, String stream, long maxEvents) {
-    return source.streams().contains(stream)
-        ? Timeline.forwardFrom(
-                source, Map.of(stream, countEventsToSkip(source, stream, maxEvents)), Map.of())
-            .records()
-        : Stream.of();
+    List<String> parts =
+        source.streams().stream().filter(name -> Streams.is(name, stream)).toList();
+    return Timeline.forwardFrom(
+            source, Maps.toMap(parts, part -> countEventsToSkip(source, part, maxEvents)), Map.of())
+        .records();
   }
 
   private void noteRotation(JournalRecord record) {
@@ -222,7 +223,6 @@ public final class ObservedJournal {
         : Math.max(0, source.readLastSequence(stream) - maxEvents);
   }
 
-  /** Goes by the events' names, because the mainnet build lacks their classes. */
   private void addUpgradeObservations(Stream<JournalRecord> steps) {
     Optional<Observation> open = Optional.empty();
     for (var records = steps.iterator(); records.hasNext(); ) {
@@ -318,15 +318,15 @@ public final class ObservedJournal {
 
     private void read(RecordSource source, long maxEvents) {
       long older = countEventsToSkip(source, Streams.NODE, maxEvents);
-      if (older > 0) {
-        unread =
-            Optional.of(
-                new Story.Sentence(
-                    "only 'adn journal explain' reads these older events.",
-                    List.of(new EventId(Streams.NODE, older))));
+      String earlier = Streams.earlier(Streams.NODE);
+      if (older == 0 && source.streams().contains(earlier)) {
+        readSkipping(source, earlier, countEventsToSkip(source, earlier, maxEvents));
+        // The first record only links the two.
+        Timeline.forwardFrom(source, Map.of(Streams.NODE, 1L), Map.of())
+            .forEachRemaining(this::readItem);
+      } else {
+        readSkipping(source, Streams.NODE, older);
       }
-      Timeline.forwardFrom(source, Map.of(Streams.NODE, older), Map.of())
-          .forEachRemaining(this::readItem);
       endsMillis = Math.max(endsMillis, lastAliveMillis());
       closeUnreadPeriodAsUnrecorded(TimeSpan.OPEN);
 
@@ -339,6 +339,18 @@ public final class ObservedJournal {
       if (validator.isEmpty()) {
         observations.replaceAll(Observation::ofObserver);
       }
+    }
+
+    private void readSkipping(RecordSource source, String stream, long older) {
+      if (older > 0) {
+        unread =
+            Optional.of(
+                new Story.Sentence(
+                    "only 'adn journal explain' reads these older events.",
+                    List.of(new EventId(stream, older))));
+      }
+      Timeline.forwardFrom(source, Map.of(stream, older), Map.of())
+          .forEachRemaining(this::readItem);
     }
 
     /** A journal may name its validator only at its beginning, and that of an observer never. */
@@ -401,7 +413,7 @@ public final class ObservedJournal {
             addUnrecordedPeriod(
                 0,
                 entry.millis(),
-                "the node had another journal, which this one replaced. After a handover to mainnet, that journal is in the home's archive/, and in archive.jsonl of a dump.",
+                "the node had another journal, which this one replaced, and whose events are missing here.",
                 entry.id());
           }
         }

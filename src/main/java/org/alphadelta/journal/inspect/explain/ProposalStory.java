@@ -20,6 +20,7 @@ import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.OwnVotes;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.genesis.GenesisEvent;
@@ -42,7 +43,7 @@ public final class ProposalStory {
   private final Downtime downtime;
   private final CitedRequests requests;
   private final Map<PublicKey, Vote> votes = new TreeMap<>();
-  private Optional<Vote> own = Optional.empty();
+  private final OwnVotes own = new OwnVotes();
   private Optional<GovernorEvent.ProposalRecorded> proposal = Optional.empty();
   private Optional<RatifierEvent> decision = Optional.empty();
   private Optional<EventId> decidedAt = Optional.empty();
@@ -119,16 +120,15 @@ public final class ProposalStory {
     return subjects.reduce((earlier, later) -> later).map(Correlation::id);
   }
 
-  /**
-   * Returns whether a journal record holds an event of the given kind, such as {@code blocked}. It
-   * compares names instead of classes, because the mainnet build lacks the classes of the upgrade
-   * events.
-   */
   private static boolean hasKind(JournalRecord record, String kind) {
     return EventCodecs.kindOf(record.manifest()).equals(kind);
   }
 
   private void onRecord(JournalRecord record) {
+    if (!Streams.isAudit(record.stream())
+        && codecs.decode(record) instanceof EventReading.Known any) {
+      own.onEvent(record, any.event());
+    }
     Optional<Correlation> subject =
         record.correlation().filter(of -> of.id().equals(id) && of.isAboutAProposal());
     if (subject.isPresent()) {
@@ -137,12 +137,12 @@ public final class ProposalStory {
         && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent.ProposalApproved approved) {
       approvals.put(approved.block(), record.id());
-    } else if (record.stream().equals(Streams.GENESIS)
+    } else if (Streams.is(record.stream(), Streams.GENESIS)
         && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof GenesisEvent.GenesisAccepted accepted
         && isProposedGenesis(accepted.pair())) {
       joined = Optional.of(record.id());
-    } else if ((record.stream().equals(Streams.NODE) || Streams.isAudit(record.stream()))
+    } else if ((Streams.is(record.stream(), Streams.NODE) || Streams.isAudit(record.stream()))
         && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
       downtime.onEvent(record, event);
@@ -198,18 +198,6 @@ public final class ProposalStory {
       }
       case GovernorEvent.VoteRecorded e ->
           votes.put(e.voter(), new Vote(e.chain(), e.cast().ballot(), e.role(), record.id()));
-      case GovernorEvent.VoteCast e -> {
-        own = Optional.of(new Vote(e.chain(), e.ballot(), Role.GOVERNOR, record.id()));
-        draft.addSentence(record);
-      }
-      case GovernorEvent.VoteAbandoned e -> {
-        own = own.filter(vote -> vote.ballot() != e.ballot());
-        draft.addSentence(record);
-      }
-      case GovernorEvent.YesDismissed e -> {
-        own = Optional.empty();
-        draft.addSentence(record);
-      }
       case GovernorEvent.Own e -> draft.addSentence(record);
       case GovernorEvent.ReadinessRecorded e -> addSentencesIfGenesisDiffers(record, e);
       case GovernorEvent.TallyRecorded e -> {}
@@ -319,6 +307,14 @@ public final class ProposalStory {
       downtime.addPendingRestartSentences();
     }
     addPendingVoteSentences(); // a node that catches up may record them after the decision
+    own.findUncounted(id)
+        .ifPresent(
+            vote ->
+                draft.addSentence(
+                    "This validator "
+                        + own.describe(id).orElseThrow()
+                        + (decision.isEmpty() && activated.isEmpty() ? " so far." : "."),
+                    vote.event()));
     if (decision.isEmpty() && activated.isPresent()) {
       draft.addSentence(
           "This node never executed the activation block. It relied on the upgrade certificate.",
@@ -339,21 +335,20 @@ public final class ProposalStory {
     }
   }
 
-  /** Says where the operator can go on from a handover, or from staying. */
+  /** Says how the operator can go on from staying. */
   private void addAdvice() {
-    if (finished.filter(last -> hasKind(last, "handed-over")).isPresent()) {
-      draft.addSentence(
-          "The next build begins a new journal, and moves this one to archive/. Read it there with --home HOME/archive.",
-          finished.get().id());
-    } else if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved
-        && !upgraded
-        && blocked.isEmpty()
+    if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved
+        && activated.isEmpty()
         && joined.isEmpty()
-        && own.filter(vote -> vote.ballot() == Ballot.YES).isEmpty()) {
+        && !hasCountedYes()) {
       draft.addSentence(
           "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.",
           decidedAt.orElseThrow());
     }
+  }
+
+  private boolean hasCountedYes() {
+    return own.findCounted(id).filter(vote -> vote.ballot() == Ballot.YES).isPresent();
   }
 
   private void prependVerdict() {
@@ -366,7 +361,7 @@ public final class ProposalStory {
       draft.prependSentence(
           name + " was approved. " + describeOwnUpgradeProgress(),
           Stream.of(
-                  own.map(Vote::at),
+                  own.findUncounted(id).or(() -> own.findCounted(id)).map(OwnVotes.Vote::event),
                   decidedAt.or(() -> activated),
                   blocked,
                   joined,
@@ -387,19 +382,21 @@ public final class ProposalStory {
           ? "This node has completed the upgrade."
           : "This node has handed its home over to the next build.";
     }
-    if (blocked.isPresent()) {
-      return "This validator voted yes, but its upgrade is still blocked.";
+    if (blocked.isPresent() && (hasCountedYes() || activated.isPresent())) {
+      return hasCountedYes()
+          ? "This validator voted yes, but its upgrade is still blocked."
+          : "This node follows the upgrade, but is still blocked.";
     }
-    if (upgraded) {
+    if (upgraded && (hasCountedYes() || activated.isPresent())) {
       return "This node has begun the upgrade, and has not completed it.";
     }
     if (joined.isPresent()) {
       return "This node has joined the new chains afterwards.";
     }
-    return own.filter(vote -> vote.ballot() == Ballot.YES).isPresent()
+    return hasCountedYes()
         ? "This validator voted yes, but no step of its upgrade is recorded yet."
-        : "This node stays on the source chain because "
-            + own.map(vote -> "it voted " + vote.ballot()).orElse("it cast no vote")
+        : "This node stays on the source chain because it "
+            + own.describe(id).orElse("cast no vote")
             + ".";
   }
 }

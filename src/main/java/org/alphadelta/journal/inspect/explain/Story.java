@@ -49,7 +49,9 @@ public record Story(List<Sentence> sentences) {
         List.of(
             Streams.GOVERNOR, Streams.RATIFIER, Streams.VALIDATORS, Streams.NODE, Streams.AUDIT);
     List<String> streams =
-        source.streams().stream().filter(stream -> !without.contains(stream)).toList();
+        source.streams().stream()
+            .filter(stream -> !without.contains(Streams.storedName(stream)))
+            .toList();
     Timeline.of(source, streams)
         .forEachEvent(
             codecs,

@@ -36,7 +36,7 @@ public record EventFilter(
 
   /** Returns whether to read a stream. {@link #matches} does not check that. */
   public boolean includes(String stream) {
-    return streams.isEmpty() || streams.contains(stream);
+    return streams.isEmpty() || streams.stream().anyMatch(wanted -> Streams.is(stream, wanted));
   }
 
   /**

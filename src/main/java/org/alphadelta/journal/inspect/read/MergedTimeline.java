@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
@@ -53,15 +54,25 @@ public final class MergedTimeline {
    *
    * @param lineage is equal for two views of one journal. Other journals may have equal records by
    *     chance.
+   * @param earlierLineage the same for the streams from before a handover
    */
   public record Origin(
-      String name, EventCodecs codecs, String lineage, Supplier<ValidatorNames> names) {
+      String name,
+      EventCodecs codecs,
+      String lineage,
+      String earlierLineage,
+      Supplier<ValidatorNames> names) {
     /** The first record has only a time, so the second identifies a journal. */
     public static Origin of(
         String name, RecordSource source, EventCodecs codecs, Supplier<ValidatorNames> names) {
-      String lineage =
-          source.findRecordHash(new EventId(Streams.NODE, 2)).map(Hash::hex).orElse(name);
-      return new Origin(name, codecs, lineage, names);
+      Function<String, String> lineage =
+          node -> source.findRecordHash(new EventId(node, 2)).map(Hash::hex).orElse(name);
+      return new Origin(
+          name,
+          codecs,
+          lineage.apply(Streams.NODE),
+          lineage.apply(Streams.earlier(Streams.NODE)),
+          names);
     }
 
     /**
@@ -136,7 +147,7 @@ public final class MergedTimeline {
 
     /** One matching copy is enough, or a journal could hide an event by dating its own copy. */
     public boolean matches(EventFilter filter, Supplier<List<ValidatorNames>> names) {
-      return filter.includes(firstCopy().item().at().stream())
+      return copies.stream().anyMatch(copy -> filter.includes(copy.item().at().stream()))
           && copies.stream()
               .anyMatch(copy -> filter.matches(copy.item(), copy.origin().codecs(), names))
           && (isDisputed
@@ -262,14 +273,15 @@ public final class MergedTimeline {
       if (!fact.isEmpty()) {
         // The event is encoded again, because the versions of a manifest have different payloads.
         return new Claim(
-            List.of(id.stream(), fact),
+            List.of(id.asStored().stream(), fact),
             List.of(
                 known.event().getClass(),
                 Sha256.plain(known.event().canonical()),
                 record.correlation()));
       }
     }
-    return new Claim(List.of(origin.lineage(), id, record.expectedLink()), List.of());
+    String lineage = Streams.isEarlier(id.stream()) ? origin.earlierLineage() : origin.lineage();
+    return new Claim(List.of(lineage, id.asStored(), record.expectedLink()), List.of());
   }
 
   /**

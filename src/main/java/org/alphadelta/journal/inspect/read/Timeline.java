@@ -32,7 +32,8 @@ import org.alphadelta.journal.Streams;
 /**
  * Merges the streams of a journal into the order in which their records were written, or into the
  * reverse. Records are sorted by timestamp. The clock may have been set back, so a record always
- * counts as newer than its cause. One page of each stream is in memory at a time.
+ * counts as newer than its cause, and than all records from before a handover. One page of each
+ * stream is in memory at a time.
  *
  * <p>A <em>position</em> is a place between events. It has, for each stream, the sequence number of
  * the last event before that place.
@@ -120,6 +121,15 @@ public final class Timeline implements Iterator<Timeline.Item> {
     return forwardFrom(source, Maps.toMap(streams, stream -> 0L), Map.of());
   }
 
+  /** Like {@link #of}, beginning with what these streams held before a handover. */
+  public static Timeline withEarlier(RecordSource source, List<String> streams) {
+    return of(
+        source,
+        source.streams().stream()
+            .filter(name -> streams.contains(Streams.storedName(name)))
+            .toList());
+  }
+
   /** Reads all streams but the audit, oldest first. */
   public static Timeline withoutAudit(RecordSource source) {
     return of(source, Streams.withoutAudit(source.streams()));
@@ -198,7 +208,9 @@ public final class Timeline implements Iterator<Timeline.Item> {
 
   private Cursor nextCursor() {
     Comparator<Cursor> byTime =
-        Comparator.comparingLong(Cursor::nextTimeMillis).thenComparing(cursor -> cursor.stream);
+        Comparator.comparing((Cursor cursor) -> !Streams.isEarlier(cursor.stream))
+            .thenComparingLong(Cursor::nextTimeMillis)
+            .thenComparing(cursor -> cursor.stream);
     Cursor next = Collections.min(open, isForward ? byTime : byTime.reversed());
     // The number of steps is limited, because the causes in a forged journal may form a cycle.
     for (int step = 0; step < open.size(); step++) {

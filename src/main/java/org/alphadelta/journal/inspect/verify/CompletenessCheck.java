@@ -57,6 +57,9 @@ public final class CompletenessCheck implements SemanticCheck {
 
   @Override
   public void checkEvent(JournalRecord record, Canonical event, Consumer<String> wrong) {
+    if (Streams.isEarlier(record.stream())) {
+      return; // EarlierEnds knows their exact lengths
+    }
     record
         .cause()
         .filter(cause -> Streams.isKnown(cause.stream()))
@@ -91,6 +94,7 @@ public final class CompletenessCheck implements SemanticCheck {
     }
     if (isStreamMissing(Streams.GENESIS)
         && Streams.withoutAudit(source.streams()).stream()
+            .filter(other -> !Streams.isEarlier(other))
             .anyMatch(other -> !other.equals(Streams.NODE) && !isStreamMissing(other))) {
       suggested.remove(Streams.GENESIS);
       findings.add(

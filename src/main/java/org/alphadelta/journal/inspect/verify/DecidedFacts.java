@@ -2,16 +2,13 @@ package org.alphadelta.journal.inspect.verify;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.Multimap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.journal.Correlation;
@@ -21,12 +18,12 @@ import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.PairStarted;
+import org.alphadelta.journal.inspect.read.OwnVotes;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.genesis.GenesisEvent;
 import org.alphadelta.protocol.governance.Ballot;
-import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.governance.governor.ChangeEvent;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.alphadelta.protocol.governance.governor.RatifierEvent;
@@ -46,11 +43,15 @@ public final class DecidedFacts {
   /** The keys in {@link #facts} of the votes on each open proposal. */
   private final Multimap<Hash, String> open = HashMultimap.create();
 
-  private final Set<PublicKey> ownKeys = new HashSet<>();
-  private final Map<Hash, OwnVote> ownVotes = new LinkedHashMap<>();
+  private final OwnVotes ownVotes = new OwnVotes();
 
-  /** The latest vote of the journal's own validator on one proposal. */
-  public record OwnVote(Ballot ballot, EventId event) {}
+  /**
+   * How the journal's own validator has voted on one proposal.
+   *
+   * @param counted the ballot that the chain has counted
+   * @param text what the validator did, such as "voted yes"
+   */
+  public record OwnVote(Optional<Ballot> counted, String text, EventId event) {}
 
   /** A proposal on which the two journals' validators did not vote alike. */
   public record Disagreement(Hash proposal, Optional<OwnVote> first, Optional<OwnVote> second) {}
@@ -103,41 +104,30 @@ public final class DecidedFacts {
   }
 
   private List<Disagreement> findDifferingOwnVotes(DecidedFacts other) {
-    return Stream.concat(ownVotes.keySet().stream(), other.ownVotes.keySet().stream())
+    return Stream.concat(ownVotes.proposals().stream(), other.ownVotes.proposals().stream())
         .distinct()
         .map(id -> new Disagreement(id, ownVote(id), other.ownVote(id)))
-        .filter(
-            both -> !both.first().map(OwnVote::ballot).equals(both.second().map(OwnVote::ballot)))
+        .filter(both -> !both.first().map(OwnVote::text).equals(both.second().map(OwnVote::text)))
         .toList();
   }
 
   private Optional<OwnVote> ownVote(Hash proposal) {
-    return Optional.ofNullable(ownVotes.get(proposal));
-  }
-
-  /** Notes this validator's votes, also those that were signed elsewhere and only seen on chain. */
-  private void recordOwnKeysAndVotes(JournalRecord record, Object event) {
-    if (event instanceof NodeEvent.SignStateCreated e) {
-      ownKeys.add(e.key().firstKey());
-    } else if (event instanceof ChangeEvent.ChangeEffective e
-        && e.change() instanceof ValidatorChange.Rotate rotate
-        && ownKeys.contains(rotate.validator())) {
-      ownKeys.add(rotate.application().key());
-    } else if (event instanceof GovernorEvent.VoteCast e) {
-      ownVotes.put(e.proposal(), new OwnVote(e.ballot(), record.id()));
-    } else if (event instanceof GovernorEvent.VoteAbandoned e) {
-      ownVotes.computeIfPresent(e.proposal(), (id, own) -> own.ballot() == e.ballot() ? null : own);
-    } else if (event instanceof GovernorEvent.YesDismissed e) {
-      ownVotes.remove(e.proposal());
-    } else if (event instanceof GovernorEvent.VoteRecorded e && ownKeys.contains(e.voter())) {
-      ownVotes.put(e.proposal(), new OwnVote(e.cast().ballot(), record.id()));
-    }
+    Optional<OwnVotes.Vote> counted = ownVotes.findCounted(proposal);
+    return ownVotes
+        .findUncounted(proposal)
+        .or(() -> counted)
+        .map(
+            last ->
+                new OwnVote(
+                    counted.map(OwnVotes.Vote::ballot),
+                    ownVotes.describe(proposal).orElseThrow(),
+                    last.event()));
   }
 
   private void onRecord(JournalRecord record) {
     Object event =
         codecs.decode(record) instanceof EventReading.Known known ? known.event() : record;
-    recordOwnKeysAndVotes(record, event);
+    ownVotes.onEvent(record, event);
     switch (event) {
       case GovernorEvent e -> onGovernorEvent(record, e);
       case RatifierEvent e -> addDecision(record, e);

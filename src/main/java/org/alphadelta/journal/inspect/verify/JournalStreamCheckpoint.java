@@ -20,6 +20,7 @@ import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -141,6 +142,34 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
   }
 
   /**
+   * Returns the checkpoints of one note under the names that their streams have in {@code source}.
+   * Those are other names if the note was signed before a handover.
+   */
+  public static List<JournalStreamCheckpoint> locate(
+      List<JournalStreamCheckpoint> note, RecordSource source) {
+    if (note.stream().anyMatch(one -> one.beginsIn(source) || Streams.isEarlier(one.stream()))) {
+      return note;
+    }
+    List<JournalStreamCheckpoint> earlier =
+        note.stream().map(JournalStreamCheckpoint::asEarlier).toList();
+    List<HashChain> ends = JournalHistory.readPreviousEnds(source);
+    boolean mayBeEarlier =
+        JournalHistory.lacksEarlier(source)
+            && note.stream()
+                .allMatch(one -> one.size <= HashChain.findOrStart(ends, one.stream()).sequence());
+    return mayBeEarlier || earlier.stream().anyMatch(one -> one.beginsIn(source)) ? earlier : note;
+  }
+
+  private JournalStreamCheckpoint asEarlier() {
+    return new JournalStreamCheckpoint(
+        PREFIX + Streams.earlier(origin.substring(PREFIX.length())), size, root);
+  }
+
+  private boolean beginsIn(RecordSource source) {
+    return of(source, stream(), 1).filter(first -> first.origin().equals(origin)).isPresent();
+  }
+
+  /**
    * Checks that the journal stream still starts with the records that this checkpoint covers.
    * Returns the problem if it does not.
    */
@@ -160,7 +189,9 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
    */
   private String describeMatchingRestore(RecordSource source) {
     List<String> excuses = new ArrayList<>(List.of("no recorded restore explains this"));
-    Timeline.of(source, List.of(Streams.NODE))
+    Timeline.of(
+            source,
+            List.of(Streams.isEarlier(stream()) ? Streams.earlier(Streams.NODE) : Streams.NODE))
         .forEachEvent(
             EventCodecs.of(HomeCodecs.ALL),
             (record, event) -> {
@@ -179,17 +210,17 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
 
   /** A restore keeps the backup's records, and loses only those that the replaced journal had. */
   private boolean isExplainedBy(HomeEvent.Restored restore, RecordSource source) {
-    HashChain kept = HashChain.findOrStart(restore.kept(), stream());
+    HashChain kept = HashChain.findOrStart(restore.kept(), Streams.storedName(stream()));
     return kept.sequence() < size
         && (restore.replaced().isEmpty()
-            || size <= HashChain.findOrStart(restore.replaced(), stream()).sequence())
+            || size
+                <= HashChain.findOrStart(restore.replaced(), Streams.storedName(stream()))
+                    .sequence())
         && (kept.sequence() == 0
             || (source
                     .findRecordHash(new EventId(stream(), kept.sequence()))
                     .equals(Optional.of(kept.link()))
-                && of(source, stream(), 1)
-                    .filter(first -> first.origin().equals(origin))
-                    .isPresent()));
+                && beginsIn(source)));
   }
 
   private Optional<Finding> findDifference(RecordSource source) {

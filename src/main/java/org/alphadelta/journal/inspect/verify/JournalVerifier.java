@@ -13,6 +13,7 @@ import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
@@ -21,6 +22,7 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.Findings;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.VerificationReport;
@@ -73,8 +75,8 @@ public final class JournalVerifier {
    */
   public VerificationReport verify(RecordSource source, List<Finding> before) {
     Verification records = new Verification(before, false);
-    records.verifyStreams(source);
-    return records.toReport(source);
+    records.verifyStreams(source, false);
+    return records.verifyEarlierAndReport(source);
   }
 
   /** Verifies the journal and compares it with the other files of its home. */
@@ -83,12 +85,12 @@ public final class JournalVerifier {
     Verification all = new Verification(before, true);
     HomeComparison comparison = new HomeComparison(home, pins, verifier, all.governance);
     all.checks.add(comparison);
-    all.verifyStreams(source);
+    all.verifyStreams(source, false);
     comparison.compareWithHome(all.checks, all.findings);
-    if (!all.hasUnknownEvents) {
+    if (!all.hasUncheckedEvents) {
       all.compareChainPointerWithJournal(home);
     }
-    return all.toReport(source);
+    return all.verifyEarlierAndReport(source);
   }
 
   /**
@@ -115,8 +117,8 @@ public final class JournalVerifier {
     private final List<SemanticCheck> checks = new ArrayList<>();
     private long events;
 
-    /** The mainnet build cannot read the events of the upgrade that has moved its home. */
-    private boolean hasUnknownEvents;
+    /** Whether an event that no check has understood may have moved the home to other chains. */
+    private boolean hasUncheckedEvents;
 
     private Verification(List<Finding> before, boolean hasHome) {
       before.forEach(findings::add);
@@ -130,14 +132,23 @@ public final class JournalVerifier {
       more.forEach(check -> checks.add(check.get()));
     }
 
-    private void verifyStreams(RecordSource source) {
+    private void verifyStreams(RecordSource source, boolean areEarlier) {
       for (String stream : source.streams()) {
-        new StreamWalk(stream).verifyStream(source);
+        if (Streams.isEarlier(stream) == areEarlier) {
+          new StreamWalk(stream).verifyStream(source);
+        }
       }
       checks.forEach(check -> check.checkAfterLastEvent(findings));
     }
 
-    private VerificationReport toReport(RecordSource source) {
+    /** The node began anew after its handover, so the earlier events get checks of their own. */
+    private VerificationReport verifyEarlierAndReport(RecordSource source) {
+      if (JournalHistory.hasEarlier(source)) {
+        Verification earlier = new Verification(EarlierEnds.compare(source), false);
+        earlier.verifyStreams(source, true);
+        earlier.findings.all().forEach(findings::add);
+        events += earlier.events;
+      }
       return new VerificationReport(source.streams().size(), events, findings.all());
     }
 
@@ -220,6 +231,12 @@ public final class JournalVerifier {
           reportWrong(
               sequence, "found link " + record.link() + ", expected " + record.expectedLink());
         }
+        if (record
+            .cause()
+            .filter(id -> Streams.isEarlier(id.stream()) != Streams.isEarlier(stream))
+            .isPresent()) {
+          reportWrong(sequence, "the cause lies on the other side of the handover");
+        }
         link = record.link();
         EventReading reading = codecs.decode(record);
         if (reading instanceof EventReading.Known known
@@ -229,7 +246,7 @@ public final class JournalVerifier {
         }
         switch (reading) {
           case EventReading.Unknown unknown -> {
-            hasUnknownEvents |= !EventCodecs.isInformational(record);
+            hasUncheckedEvents |= !EventCodecs.isInformational(record);
             findings.add(
                 Finding.of(
                     EventCodecs.isInformational(record)
@@ -244,7 +261,9 @@ public final class JournalVerifier {
             boolean belongs =
                 Streams.isAudit(stream)
                     ? known.event() instanceof AdminEvent
-                    : record.manifest().startsWith(stream.split("-", 2)[0] + ".");
+                    : record
+                        .manifest()
+                        .startsWith(Streams.storedName(stream).split("-", 2)[0] + ".");
             if (!belongs) {
               reportWrong(
                   sequence,
@@ -254,6 +273,13 @@ public final class JournalVerifier {
                 check ->
                     check.checkEvent(record, known.event(), what -> reportWrong(sequence, what)));
             governance.onEvent(record, known.event());
+            if (known.event() instanceof ChainSwapEvent
+                && checks.stream().noneMatch(SemanticCheck::checksUpgradeSteps)) {
+              hasUncheckedEvents = true;
+              findings.addUnchecked(
+                  new EventId(stream, 1),
+                  "only the network-upgrades build checks the order and the certificates of these steps");
+            }
             if (known.event() instanceof FromBlock from && known.blockMillis().isPresent()) {
               checks.forEach(
                   check -> check.onBlockTime(record.id(), from.place(), known.blockMillis().get()));

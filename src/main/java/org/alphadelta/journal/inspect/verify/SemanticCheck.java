@@ -25,6 +25,11 @@ public interface SemanticCheck {
   /** Notes that the event {@code at} gives a block this time. */
   default void onBlockTime(EventId at, FromBlock.Place block, long millis) {}
 
+  /** Returns whether this checks the steps of upgrades. The mainnet build has no such check. */
+  default boolean checksUpgradeSteps() {
+    return false;
+  }
+
   /** Runs the checks that need the whole journal. Called after the last event. */
   default void checkAfterLastEvent(Findings findings) {}
 

@@ -243,7 +243,7 @@ public record AdminRoutes(NodePort node, AccessRoutes access) {
   }
 
   private Answer serveStreams(Call call) {
-    return Answer.ok(new StreamsJson(JournalPage.readStreams(node, call.queryParam("machine"))));
+    return Answer.ok(StreamsJson.of(JournalPage.readStreams(node, call.queryParam("machine"))));
   }
 
   private Answer serveRecords(Call call) {

@@ -193,7 +193,6 @@ record JournalEvents(NodePort node, EventCodecs codecs) implements EventSource {
     };
   }
 
-  /** Recognizes a step of a swap by its subject, because its type is not in every build. */
   private Optional<EventBatch.Event> toUpgradeStepEvent(TypedEvents build, Object event) {
     Optional<GenesisPairId> target =
         event instanceof PairStarted started ? Optional.of(started.target()) : Optional.empty();

@@ -3,6 +3,7 @@ package org.alphadelta.node.api.journal;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.explain.Question.Topic;
 import org.alphadelta.journal.inspect.explain.Story;
+import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.VerificationReport;
 import org.alphadelta.node.api.http.Call;
@@ -151,7 +154,14 @@ final class Analyses {
     Story story =
         mapUsageErrorToBadRequest(
             question.topic(), question.id(), () -> question.answer(records, journal.codecs()));
-    List<Story.Sentence> all = story.sentences();
+    List<Story.Sentence> all = new ArrayList<>(story.sentences());
+    if (JournalHistory.lacksEarlier(records)) {
+      Finding missing = JournalHistory.MISSING;
+      all.add(
+          new Story.Sentence(
+              "This may be incomplete, because " + missing.what() + ".",
+              missing.event().stream().toList()));
+    }
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(
         Json.mapList(

@@ -13,7 +13,10 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.journal.inspect.read.Finding;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -27,9 +30,23 @@ import org.alphadelta.node.root.NodePort;
  * The journal of the node in this process. A read fails with {@link JournalDamage} as its cause if
  * a record is changed or missing.
  */
-public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier verifier)
-    implements ServedJournal {
+public final class LiveJournal implements ServedJournal {
   private static final long TIMEOUT_SECONDS = 10;
+
+  private final NodePort node;
+  private final EventCodecs unnamed;
+  private final JournalVerifier verifier;
+
+  /** Codecs that know the networks from before the handover, once those have been read. */
+  private volatile Optional<EventCodecs> ofEarlierNetworks = Optional.empty();
+
+  private volatile Optional<Boolean> beganWithHandover = Optional.empty();
+
+  public LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier verifier) {
+    this.node = node;
+    this.unnamed = unnamed;
+    this.verifier = verifier;
+  }
 
   @Override
   public boolean isLive() {
@@ -42,7 +59,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   }
 
   private SortedMap<String, HashChain> nonEmptyStreamEnds() {
-    return Maps.filterValues(node.journal().ends(), end -> end.sequence() > 0);
+    return Maps.filterValues(await(node.history().readEnds()), end -> end.sequence() > 0);
   }
 
   private static <T> T await(CompletionStage<T> read) {
@@ -52,7 +69,7 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   /** Later events are left out, because their causes may lie in a stream that was read earlier. */
   @Override
   public RecordSource records() {
-    return new Snapshot(node.journal(), nonEmptyStreamEnds());
+    return new Snapshot(node.history(), nonEmptyStreamEnds());
   }
 
   private record Snapshot(JournalView journal, SortedMap<String, HashChain> ends)
@@ -97,7 +114,15 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
 
   @Override
   public EventCodecs codecs() {
-    EventCodecs named = unnamed.withNetwork(node.network());
+    if (ofEarlierNetworks.isEmpty()) {
+      SortedMap<String, HashChain> earlier =
+          Maps.filterKeys(nonEmptyStreamEnds(), Streams::isEarlier);
+      if (!earlier.isEmpty()) {
+        ofEarlierNetworks =
+            Optional.of(Story.codecsWithNetworks(unnamed, new Snapshot(node.history(), earlier)));
+      }
+    }
+    EventCodecs named = ofEarlierNetworks.orElse(unnamed).withNetwork(node.network());
     for (NodeFeed.Chain chain : node.feed().chains()) {
       named = named.withNetworkOfPair(chain.pair());
     }
@@ -105,9 +130,27 @@ public record LiveJournal(NodePort node, EventCodecs unnamed, JournalVerifier ve
   }
 
   @Override
+  public List<String> problems() {
+    try {
+      return findMissingEarlier(records()).stream().map(Finding::sentence).toList();
+    } catch (CompletionException reportedByEveryRead) {
+      return List.of();
+    }
+  }
+
+  private List<Finding> findMissingEarlier(RecordSource records) {
+    if (beganWithHandover.isEmpty() && records.streams().contains(Streams.NODE)) {
+      beganWithHandover = Optional.of(JournalHistory.beganWithHandover(records));
+    }
+    return beganWithHandover.orElse(false) && !JournalHistory.hasEarlier(records)
+        ? List.of(JournalHistory.MISSING)
+        : List.of();
+  }
+
+  @Override
   public VerificationReport verify(RecordSource records) {
     try {
-      return verifier.verify(records);
+      return verifier.verify(records, findMissingEarlier(records));
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof JournalDamage damage)) {
         throw e;

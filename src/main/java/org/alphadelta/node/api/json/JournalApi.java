@@ -6,14 +6,32 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.node.api.json.Json.Numeric;
 
 /** The JSON records for a node's event journal and its streams. */
 public interface JournalApi {
   /** The names of the streams of a journal. */
-  record StreamsJson(List<String> streams) {}
+  record StreamsJson(
+      List<String> streams,
+      @JsonPropertyDescription(
+              "The streams from before the handover to mainnet, if the node has any.")
+          @JsonInclude(NON_ABSENT)
+          Optional<List<String>> earlier) {
+    public static StreamsJson of(List<String> names) {
+      List<String> earlier = names.stream().filter(Streams::isEarlier).toList();
+      return new StreamsJson(
+          Streams.withoutEarlier(names),
+          earlier.isEmpty() ? Optional.empty() : Optional.of(earlier));
+    }
+
+    public List<String> all() {
+      return Stream.concat(streams.stream(), earlier.orElse(List.of()).stream()).toList();
+    }
+  }
 
   /**
    * A page of journal events. To get the following page, pass the value of {@code next} as the

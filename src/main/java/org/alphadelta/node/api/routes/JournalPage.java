@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.http.Problem;
@@ -52,14 +53,18 @@ public record JournalPage(String stream, long from, List<JournalRecord> records)
     String stream = call.pathParam("stream");
     long from = call.queryNumber("from", 1, 1, Long.MAX_VALUE);
     int limit = (int) call.queryNumber("limit", DEFAULT_RECORDS, 1, MAX_RECORDS);
-    List<String> streams = readStreams(node, sibling);
+    // A reader of the node's own streams need not wait for the archive's disk.
+    List<String> streams =
+        sibling.isEmpty() && !Streams.isEarlier(stream)
+            ? await(node.journal().readStreams())
+            : readStreams(node, sibling);
     if (!streams.contains(stream)) {
       throw NodeClient.notFoundError("stream", stream, "one of " + String.join(", ", streams));
     }
     List<JournalRecord> records =
         sibling.isPresent()
             ? askSibling(node, all -> all.readRecords(sibling.get(), stream, from, limit))
-            : await(node.journal().readRecords(stream, from, limit));
+            : await(node.history().readRecords(stream, from, limit));
     return new JournalPage(stream, from, truncateToMaxBytes(records));
   }
 
@@ -67,7 +72,7 @@ public record JournalPage(String stream, long from, List<JournalRecord> records)
   public static List<String> readStreams(NodePort node, Optional<String> sibling) {
     return sibling.isPresent()
         ? askSibling(node, all -> all.readStreams(sibling.get()))
-        : await(node.journal().readStreams());
+        : await(node.history().readStreams());
   }
 
   private static <T> T askSibling(NodePort node, Function<SiblingJournals, Optional<T>> question) {

@@ -57,7 +57,7 @@ public final class JournalRoutes {
   }
 
   private Answer serveStreams(Call call) {
-    return Answer.ok(new StreamsJson(await(node.journal().readStreams())));
+    return Answer.ok(StreamsJson.of(await(node.history().readStreams())));
   }
 
   private Answer serveEvents(Call call) {

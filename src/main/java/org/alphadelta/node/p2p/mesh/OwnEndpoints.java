@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.journal.Occasion;
 import org.alphadelta.node.p2p.EndpointKey;
 import org.alphadelta.node.p2p.KeySigning;
 import org.alphadelta.node.p2p.KnownEndpoint;

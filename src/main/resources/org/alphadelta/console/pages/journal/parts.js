@@ -47,7 +47,7 @@ export function eventAddress(id, origin) {
 
 /** An event's id as a link, in the colour of its stream. */
 export function eventLink(id, origin) {
-  const tone = STREAM_TONES.get(id.split(' ')[0]) ?? 'neutral';
+  const tone = STREAM_TONES.get(id.split(' ')[0].split('.').at(-1)) ?? 'neutral';
   return html`<a class="badge journal-id ${tone}"
     href=${eventAddress(id, origin)}>${foreign(id)}</a>`;
 }

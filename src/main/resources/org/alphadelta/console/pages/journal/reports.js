@@ -10,8 +10,7 @@ import { eventLink, frame, problems, resetForm, submitTo } from './parts.js';
 
 /** For each topic: its question, what its id means, and what to say if there are no sentences. */
 const TOPICS = new Map(Object.entries({
-  upgrade: ['How did the upgrade go?', 'Proposal id',
-    'The journal records no such upgrade. A handover moves the earlier journal to archive/.'],
+  upgrade: ['How did the upgrade go?', 'Proposal id', 'The journal records no such upgrade.'],
   proposal: ['How was a proposal decided?', 'Proposal id', 'The journal records no such proposal.'],
   join: ['Why is the genesis trusted?', 'Alpha genesis hash', 'The node accepted no such genesis.'],
   height: ['What happened at a height?', 'Alpha height', 'No event concerns this height.'],

@@ -114,7 +114,7 @@ class MergedTimelineTest {
     JournalRecord record =
         Histories.linked("governor", List.of(event), recordedMillis).getFirst().record();
     Origin origin =
-        new Origin(name, Histories.CODECS, name.substring(0, 1), () -> ValidatorNames.NONE);
+        new Origin(name, Histories.CODECS, name.substring(0, 1), name, () -> ValidatorNames.NONE);
     return new Copy(origin, new Timeline.Recorded(record.id(), record), occurredMillis);
   }
 

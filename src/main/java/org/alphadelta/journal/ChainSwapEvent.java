@@ -1,4 +1,4 @@
-package org.alphadelta.node.swap;
+package org.alphadelta.journal;
 
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -8,9 +8,6 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
-import org.alphadelta.journal.Dated;
-import org.alphadelta.journal.PairStarted;
-import org.alphadelta.node.runtime.UpgradeProtocol.Occasion;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**

@@ -1,8 +1,5 @@
 package org.alphadelta.node.swap;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.alphadelta.core.Cid;
@@ -10,90 +7,21 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
-import org.alphadelta.core.codec.Canonical;
-import org.alphadelta.core.codec.Encoded;
-import org.alphadelta.core.codec.Field;
-import org.alphadelta.core.codec.FieldType;
-import org.alphadelta.core.codec.Numbered;
+import org.alphadelta.journal.Obstacle;
+import org.alphadelta.journal.Obstacle.Kind;
 import org.alphadelta.node.config.Launcher;
-import org.alphadelta.node.swap.ChainSwapEvent.Blocked;
 import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.GenesisDifference;
 import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 
-/**
- * The reason why an upgrade is blocked until the operator acts.
- *
- * @param subject the affected field, file or operation, such as {@code alpha state_root}
- */
-@Encoded(maxBytes = Blocked.MAX_BYTES)
-public record Obstacle(
-    @Field(1) Kind kind,
-    @Field(2) String subject,
-    @Field(3) String found,
-    @Field(4) String expected)
-    implements Canonical, Rejection {
-  /**
-   * The maximum length in characters of {@code subject}, {@code found} and {@code expected}. {@link
-   * #of} truncates longer texts.
-   */
-  private static final int MAX_CHARACTERS = 500;
-
-  /**
-   * The reasons for which an upgrade can be blocked. Their numbers are stored in the journal and
-   * must not change.
-   */
-  public enum Kind implements Numbered {
-    PARAMETERS_MISSING(1, "parameters-missing"),
-    PARAMETERS_DAMAGED(2, "parameters-damaged"),
-    PARAMETERS_MALFORMED(3, "parameters-malformed"),
-    GENESIS_DIFFERS(4, "genesis-differs"),
-    GENESIS_IMPOSSIBLE(5, "genesis-impossible"),
-    OTHER_ATTESTED(6, "other-genesis-attested"),
-    DISK_FAILED(7, "disk-failed"),
-    OTHER_BUILD(8, "other-build"),
-    CLOCK_WRONG(9, "clock-wrong"),
-    SIGNER_AWAITED(10, "signer-awaited"),
-    RECOVERY_NEEDED(11, "recovery-needed");
-
-    public static final FieldType<Kind> TYPE = Numbered.type("obstacle", Kind.class);
-
-    private final int number;
-    private final String label;
-
-    Kind(int number, String label) {
-      this.number = number;
-      this.label = label;
-    }
-
-    @Override
-    public int number() {
-      return number;
-    }
-
-    public String label() {
-      return label;
-    }
-  }
-
-  public Obstacle {
-    for (String text : List.of(subject, found, expected)) {
-      checkArgument(
-          text.length() <= MAX_CHARACTERS,
-          "an obstacle's text can have at most %s characters, found %s",
-          MAX_CHARACTERS,
-          text.length());
-    }
-  }
-
-  static Obstacle of(Kind kind, String subject, String found, String expected) {
-    return new Obstacle(kind, truncate(subject), truncate(found), truncate(expected));
-  }
+/** Finds and words the reasons for which an upgrade is blocked. */
+final class Obstacles {
+  private Obstacles() {}
 
   static Obstacle ofMissingParameters(ChainKind chain, Cid cid) {
-    return of(Kind.PARAMETERS_MISSING, chain + " parameters", "no file", cid.toString());
+    return Obstacle.of(Kind.PARAMETERS_MISSING, chain + " parameters", "no file", cid.toString());
   }
 
   /**
@@ -102,7 +30,7 @@ public record Obstacle(
    * the rest from peers.
    */
   static Obstacle ofMissingAccounts(ChainKind chain, Cid cid, AccountsRoot accounts) {
-    return of(
+    return Obstacle.of(
         Kind.PARAMETERS_MISSING,
         chain + " parameters",
         "an incomplete copy of " + accounts,
@@ -110,7 +38,7 @@ public record Obstacle(
   }
 
   static Obstacle ofDamagedParameters(ChainKind chain, Cid cid, String reason) {
-    return of(
+    return Obstacle.of(
         Kind.PARAMETERS_DAMAGED,
         chain + " parameters",
         "a damaged file (" + reason + ")",
@@ -118,38 +46,39 @@ public record Obstacle(
   }
 
   static Obstacle ofMalformedParameters(ChainKind chain, String found) {
-    return of(
+    return Obstacle.of(
         Kind.PARAMETERS_MALFORMED, chain + " parameters", found, "genesis parameters of " + chain);
   }
 
   static Obstacle ofInvalidGenesis(Rejection rejection) {
     return rejection instanceof GenesisDifference field
         ? ofGenesisMismatch(field.kind(), field.field(), field.is(), field.expected())
-        : of(Kind.GENESIS_IMPOSSIBLE, rejection.code(), rejection.found(), rejection.expected());
+        : Obstacle.of(
+            Kind.GENESIS_IMPOSSIBLE, rejection.code(), rejection.found(), rejection.expected());
   }
 
   /** Creates the obstacle for new chains whose version of the rules this build lacks. */
   static Obstacle ofUnknownRules(Rejection unknown) {
-    return of(Kind.OTHER_BUILD, "build", unknown.message(), "");
+    return Obstacle.of(Kind.OTHER_BUILD, "build", unknown.message(), "");
   }
 
   static Obstacle ofGenesisMismatch(ChainKind chain, String field, String is, String wanted) {
-    return of(Kind.GENESIS_DIFFERS, chain + " " + field, is, wanted);
+    return Obstacle.of(Kind.GENESIS_DIFFERS, chain + " " + field, is, wanted);
   }
 
   static Obstacle ofConflictingAttestation(GenesisPairId earlier, GenesisPairId wanted) {
-    return of(Kind.OTHER_ATTESTED, "attestation", earlier.toString(), wanted.toString());
+    return Obstacle.of(Kind.OTHER_ATTESTED, "attestation", earlier.toString(), wanted.toString());
   }
 
   static Obstacle ofAwaitedSigner(String reason) {
-    return of(Kind.SIGNER_AWAITED, "attestation", reason.replaceFirst("\\.$", ""), "");
+    return Obstacle.of(Kind.SIGNER_AWAITED, "attestation", reason.replaceFirst("\\.$", ""), "");
   }
 
   /**
    * Creates the obstacle for new chains on which the validator may have signed before a recovery.
    */
   static Obstacle ofRecoveryNeeded(GenesisPairId target) {
-    return of(
+    return Obstacle.of(
         Kind.RECOVERY_NEEDED,
         "signing state",
         "no record of what this validator has signed on " + target,
@@ -161,7 +90,7 @@ public record Obstacle(
    * path nor the system's message.
    */
   static Obstacle ofDiskFailure(HomeLayout home, DiskFailure failure) {
-    return of(
+    return Obstacle.of(
         Kind.DISK_FAILED,
         failure.operation() + " " + home.relativePathForDisplay(failure.file()),
         failure.kind().toString(),
@@ -173,7 +102,7 @@ public record Obstacle(
    * a text that changed on every check would be written to the journal each time.
    */
   static Obstacle ofLowDiskSpace(long neededMib) {
-    return of(
+    return Obstacle.of(
         Kind.DISK_FAILED,
         "chains",
         "too little free space",
@@ -184,9 +113,9 @@ public record Obstacle(
    * If the upgrade is blocked by a missing or damaged parameter file, returns that file's content
    * id so that it can be fetched from peers.
    */
-  Optional<Cid> missingFile() {
-    return switch (kind) {
-      case PARAMETERS_MISSING, PARAMETERS_DAMAGED -> Optional.of(Cid.parse(expected));
+  static Optional<Cid> findMissingFile(Obstacle obstacle) {
+    return switch (obstacle.kind()) {
+      case PARAMETERS_MISSING, PARAMETERS_DAMAGED -> Optional.of(Cid.parse(obstacle.expected()));
       case PARAMETERS_MALFORMED,
           GENESIS_DIFFERS,
           GENESIS_IMPOSSIBLE,
@@ -209,7 +138,7 @@ public record Obstacle(
     return runs.test(target.network()) || Upgrade.isMainnetHandover(target)
         ? Optional.empty()
         : Optional.of(
-            of(
+            Obstacle.of(
                 Kind.OTHER_BUILD,
                 "build",
                 "a build that cannot run the target",
@@ -226,7 +155,7 @@ public record Obstacle(
     }
     // The text omits the exact difference, or every check would journal a new obstacle.
     return Optional.of(
-        of(
+        Obstacle.of(
             Kind.CLOCK_WRONG,
             "clock of this machine",
             "a time " + (aheadMillis < 0 ? "behind" : "ahead of") + " other validators",
@@ -245,25 +174,11 @@ public record Obstacle(
             .flatMap(Launcher::findMissingMainnetJar)
             .map(
                 jar ->
-                    of(
+                    Obstacle.of(
                         Kind.OTHER_BUILD,
                         "build",
                         "no mainnet/adn.jar beside the launcher",
                         "the mainnet build"))
         : checkRunningBuild(runs, target);
-  }
-
-  @Override
-  public String code() {
-    return kind.label();
-  }
-
-  @Override
-  public String sentence() {
-    return kind.label() + " at " + subject + ": " + Rejection.describe(found, expected);
-  }
-
-  private static String truncate(String text) {
-    return text.length() <= MAX_CHARACTERS ? text : text.substring(0, MAX_CHARACTERS);
   }
 }

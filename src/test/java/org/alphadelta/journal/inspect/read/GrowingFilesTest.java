@@ -1,12 +1,10 @@
-package org.alphadelta.operator.forensics;
+package org.alphadelta.journal.inspect.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.OptionalLong;
 import org.alphadelta.journal.inspect.Histories;
-import org.alphadelta.journal.inspect.read.RecordSource;
-import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.junit.jupiter.api.Test;
 
 class GrowingFilesTest {

@@ -1,11 +1,10 @@
-package org.alphadelta.operator.forensics;
+package org.alphadelta.journal.inspect.read;
 
 import java.util.List;
 import java.util.OptionalLong;
-import org.alphadelta.journal.inspect.read.RecordSource;
 
 /** The files of a running node, up to the records that they had when they were opened. */
-record GrowingFiles(RecordSource files) implements RecordSource {
+public record GrowingFiles(RecordSource files) implements RecordSource {
   /** A read ends early if a compaction deletes its file. The next read finds the new file. */
   private static final int ATTEMPTS = 3;
 

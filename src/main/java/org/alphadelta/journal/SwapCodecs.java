@@ -1,30 +1,28 @@
-package org.alphadelta.node.swap;
+package org.alphadelta.journal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
 import java.util.List;
-import org.alphadelta.journal.Correlation;
-import org.alphadelta.journal.EventCodec;
-import org.alphadelta.node.swap.ChainSwapEvent.Activated;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStable;
-import org.alphadelta.node.swap.ChainSwapEvent.AlphaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Blocked;
-import org.alphadelta.node.swap.ChainSwapEvent.Completed;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaGenesisVerified;
-import org.alphadelta.node.swap.ChainSwapEvent.DeltaStarted;
-import org.alphadelta.node.swap.ChainSwapEvent.Dropped;
-import org.alphadelta.node.swap.ChainSwapEvent.HandedOver;
-import org.alphadelta.node.swap.ChainSwapEvent.Preflighted;
-import org.alphadelta.node.swap.ChainSwapEvent.Resumed;
-import org.alphadelta.node.swap.ChainSwapEvent.SourceClosed;
+import org.alphadelta.journal.ChainSwapEvent.Activated;
+import org.alphadelta.journal.ChainSwapEvent.AlphaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStable;
+import org.alphadelta.journal.ChainSwapEvent.AlphaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Blocked;
+import org.alphadelta.journal.ChainSwapEvent.Completed;
+import org.alphadelta.journal.ChainSwapEvent.DeltaGenesisVerified;
+import org.alphadelta.journal.ChainSwapEvent.DeltaStarted;
+import org.alphadelta.journal.ChainSwapEvent.Dropped;
+import org.alphadelta.journal.ChainSwapEvent.HandedOver;
+import org.alphadelta.journal.ChainSwapEvent.Preflighted;
+import org.alphadelta.journal.ChainSwapEvent.Resumed;
+import org.alphadelta.journal.ChainSwapEvent.SourceClosed;
 
 /**
  * The codecs of the events that record the steps of an upgrade. These events form the journal
  * stream {@code succession}.
  */
-public final class SwapCodecs {
-  public static final List<EventCodec<?>> ALL =
+final class SwapCodecs {
+  static final List<EventCodec<?>> ALL =
       EventCodec.allWithCorrelation(
           (ChainSwapEvent event) -> Correlation.upgrade(event.proposal()),
           List.of(
@@ -112,9 +110,7 @@ public final class SwapCodecs {
                   e ->
                       lenientFormat(
                           "The upgrade of proposal %s resumed %s. It had been blocked by %s.",
-                          e.proposal().brief(),
-                          UpgradeStatusText.describe(e.occasion()),
-                          e.obstacle().sentence())),
+                          e.proposal().brief(), describe(e.occasion()), e.obstacle().sentence())),
               new EventCodec<>(
                   "succession.dropped.1",
                   Dropped.class,
@@ -131,4 +127,16 @@ public final class SwapCodecs {
                           + " and was handed over to the build for that network.")));
 
   private SwapCodecs() {}
+
+  /**
+   * Describes what triggered the retry that unblocked an upgrade, such as "after an automatic
+   * retry". The text completes the sentence "The upgrade resumed ...".
+   */
+  private static String describe(Occasion occasion) {
+    return switch (occasion) {
+      case TIME -> "after an automatic retry";
+      case OPERATOR -> "after the operator requested a retry";
+      case PARAMETERS -> "after a parameter file was fetched";
+    };
+  }
 }
