@@ -40,6 +40,7 @@ import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.api.RestSettings;
 import org.alphadelta.node.api.http.BindFailure;
+import org.alphadelta.node.api.journal.JournalWithArchive;
 import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.cluster.Siblings;
@@ -377,7 +378,8 @@ final class NodeProcess {
             new LiveNode.Stores(
                 new ParameterStore(disk, home),
                 archive,
-                home.archive().journal(),
+                own ->
+                    new JournalWithArchive(own, home.archive().journal(), MonotonicClock.system()),
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.readDroppedPairs(disk, place).stream())
                     .toList(),

@@ -168,7 +168,12 @@ class DevnetToMainnetIT {
     assertThat(run("journal explain upgrade %s %s", proposals.getFirst(), source))
         .contains("has completed the upgrade", "Rebuilt the genesis", "axdev1");
     assertThat(run("journal explain upgrade %s", source))
-        .contains("was handed over", "Rebuilt the genesis", "axtest1", "Delta of mainnet g0");
+        .contains(
+            "was handed over",
+            "build took over",
+            "Rebuilt the genesis",
+            "axtest1",
+            "Delta of mainnet g0");
   }
 
   private static void assertTimeline(Tab tab, String node, List<String> proposals) {

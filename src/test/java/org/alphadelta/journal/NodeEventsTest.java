@@ -31,6 +31,7 @@ class NodeEventsTest {
             ChangeEvent.class,
             GenesisEvent.class,
             Offence.class,
+            ChainSwapEvent.class,
             NodeEvent.class)
         .flatMap(family -> Samples.leaves(family).stream());
   }

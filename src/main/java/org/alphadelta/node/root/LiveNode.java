@@ -5,7 +5,6 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.RecipientRef;
 import akka.japi.function.Function;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainId;
@@ -77,7 +76,7 @@ public final class LiveNode implements NodePort {
   public record Stores(
       ParameterStore parameters,
       ArchivedChains archive,
-      Path archivedJournal,
+      UnaryOperator<JournalView> withEarlier,
       List<GenesisPairId> dropped,
       Optional<SiblingJournals> siblings) {}
 
@@ -96,8 +95,7 @@ public final class LiveNode implements NodePort {
     this.services = services;
 
     this.journal = new JournalQueries(system, states);
-    this.history =
-        new JournalWithArchive(journal, stores.archivedJournal(), MonotonicClock.system());
+    this.history = stores.withEarlier().apply(journal);
   }
 
   @Override

@@ -10,6 +10,7 @@ import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.governance.governor.RatifierEvent;
 
@@ -46,8 +47,17 @@ final class Downtime {
       loss = Optional.of(record);
       pendingLoss = draft.lastCitedEvent().map(any -> record);
     } else if (event instanceof NodeEvent.NodeStarted started) {
+      boolean takesOver =
+          !Streams.isEarlier(record.stream())
+              && lastStart.filter(last -> Streams.isEarlier(last.stream())).isPresent();
       lastStart = Optional.of(record);
-      if (draft.lastCitedEvent().isPresent()) {
+      if (draft.lastCitedEvent().isPresent() && takesOver) {
+        String time = Timeline.formatTime(codecs.occurredMillis(record));
+        pendingStart =
+            Optional.of(
+                new Story.Sentence(
+                    "The mainnet build took over at " + time + ".", List.of(record.id())));
+      } else if (draft.lastCitedEvent().isPresent()) {
         pendingStarts++;
         String text =
             "The node started again at "

@@ -1,4 +1,4 @@
-package org.alphadelta.node.root;
+package org.alphadelta.node.api.journal;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,13 +20,14 @@ import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.runtime.Journaled;
 
 /**
  * A running node's {@link JournalHistory}. The node does not need its archive, so only one thread
  * ever waits for that disk, and a damaged record there is left out instead of failing the read.
  */
-final class JournalWithArchive implements JournalView {
+public final class JournalWithArchive implements JournalView {
   /** Shorter than the time for which a command waits for the list of streams. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
@@ -58,7 +59,7 @@ final class JournalWithArchive implements JournalView {
     static final Earlier NONE = new Earlier(List.of(), JournalHistory.NOTHING);
   }
 
-  JournalWithArchive(JournalView own, Path archived, MonotonicClock clock) {
+  public JournalWithArchive(JournalView own, Path archived, MonotonicClock clock) {
     this.own = own;
     this.archived = archived;
     this.clock = clock;

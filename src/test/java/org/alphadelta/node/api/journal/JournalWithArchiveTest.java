@@ -1,4 +1,4 @@
-package org.alphadelta.node.root;
+package org.alphadelta.node.api.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +18,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.read.Forgery;
 import org.alphadelta.journal.inspect.read.JournalHistory;
+import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.runtime.Journaled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
