@@ -167,7 +167,7 @@ class HandoverRecoveryIT {
     Path afterVote = backUp(cli, "after-vote");
     awaitHandoverExit(victim);
     Path betweenBuilds = backUp(cli, "between-builds");
-    assertExit(ExitCode.CANNOT_TELL, mainnetCli.type("journal verify --home %s", victim.home()));
+    assertExit(ExitCode.DONE, mainnetCli.type("journal verify --home %s", victim.home()));
     network.members().forEach(this::handOver);
     awaitMainnetVotes();
     Path onMainnet = backUp(mainnetCli, "on-mainnet");
