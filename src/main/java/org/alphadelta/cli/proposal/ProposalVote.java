@@ -50,6 +50,7 @@ import org.alphadelta.operator.proposal.ProposalLookup;
 import org.alphadelta.operator.proposal.ProposedFiles;
 import org.alphadelta.operator.proposal.ProvenProposal;
 import org.alphadelta.operator.proposal.SentryAdvice;
+import org.alphadelta.operator.proposal.VoteWait;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.CastBallot;

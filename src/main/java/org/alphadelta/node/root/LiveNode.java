@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
@@ -66,6 +67,7 @@ public final class LiveNode implements NodePort {
   private final Node.Services services;
   private final Optional<SiblingJournals> siblings;
   private final JournalQueries journal;
+  private final JournalView history;
   private final ParameterStore parameters;
   private final ArchivedChains archive;
   private final List<GenesisPairId> dropped;
@@ -74,6 +76,7 @@ public final class LiveNode implements NodePort {
   public record Stores(
       ParameterStore parameters,
       ArchivedChains archive,
+      UnaryOperator<JournalView> withEarlier,
       List<GenesisPairId> dropped,
       Optional<SiblingJournals> siblings) {}
 
@@ -92,6 +95,7 @@ public final class LiveNode implements NodePort {
     this.services = services;
 
     this.journal = new JournalQueries(system, states);
+    this.history = stores.withEarlier().apply(journal);
   }
 
   @Override
@@ -302,6 +306,11 @@ public final class LiveNode implements NodePort {
   @Override
   public JournalView journal() {
     return journal;
+  }
+
+  @Override
+  public JournalView history() {
+    return history;
   }
 
   @Override
