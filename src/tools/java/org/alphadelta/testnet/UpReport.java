@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.RecoveryPhrase;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
@@ -99,11 +100,21 @@ record UpReport(
                     nodes.getFirst().url(),
                     ShellWord.quote(accounts.getFirst().keyFile()),
                     accounts.get(1).address()),
-            "observe  adn init --network %s --observer --pins %s --peer %s"
-                .formatted(genesis.network(), ShellWord.quote(pins), nodes.getFirst().peer()),
+            "observe  " + describeObserver(),
             "stop     adn testnet stop" + directoryOption));
     cluster.ifPresent(one -> lines.addAll(describeCluster(one, directoryOption)));
     return lines;
+  }
+
+  /** The mainnet build joins only with a pin file of mainnet. */
+  private String describeObserver() {
+    String init = "adn init --network %s --observer --pins %s --peer %s";
+    NodeRow first = nodes.getFirst();
+    return genesis.network() == NetworkId.MAINNET
+        ? "adn genesis pin mainnet.json --node %s --pins %s && "
+                .formatted(first.url(), ShellWord.quote(pins))
+            + init.formatted(genesis.network(), "mainnet.json", first.peer())
+        : init.formatted(genesis.network(), ShellWord.quote(pins), first.peer());
   }
 
   private List<String> describeCluster(LocalCluster one, String directoryOption) {

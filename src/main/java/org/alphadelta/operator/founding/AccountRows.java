@@ -235,7 +235,8 @@ final class AccountRows implements Closeable {
               ? lenientFormat(
                   "%s has %s. Give an address and then its credits, without further columns or separators in the amount.",
                   shown, Quantities.formatCount(cells.size(), "cell"))
-              : shown + " must have the form ADDRESS=CREDITS, or ADDRESS,CREDITS in every row.");
+              : shown
+                  + " must have the form ADDRESS=CREDITS, or ADDRESS,CREDITS in every row, with the address first.");
     }
     GenesisAccount account =
         AccountsFile.parse(network, this::describeLine, cells.getFirst(), cells.getLast());

@@ -1,0 +1,104 @@
+#!/usr/bin/python3
+"""Measure how long Delta pauses in an upgrade, with this checkout and an earlier one in turn.
+
+Four validators have the default timing, apart from a short voting period. In a swap, the first proposer of the new chains
+stays behind. In a handover, all go on to mainnet. It needs an idle machine, and takes about 7 minutes for each repeat.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import json
+import os
+import statistics
+import subprocess
+import tempfile
+import time
+import urllib.request
+from pathlib import Path
+from typing import Any, Iterator
+
+ROOT = Path(__file__).resolve().parent.parent
+NODES = range(4)
+PEER_PORT, REST_PORT = 24130, 24180
+PATIENCE_SECONDS = 300
+CASES = {"swap": ("devnet", "testnet"), "handover": ("testnet", "mainnet")}
+
+
+def get(node: int, path: str) -> Any:
+    with contextlib.suppress(OSError), urllib.request.urlopen(f"http://127.0.0.1:{REST_PORT + node}{path}", timeout=1) as answer:
+        return json.load(answer)
+    return {}
+
+
+def height(node: int, network: str, chain: str) -> int:
+    return int(get(node, f"/{network}/{chain}/height/latest").get("height", 0))
+
+
+def polls() -> Iterator[float]:
+    end = time.monotonic() + PATIENCE_SECONDS
+    while time.monotonic() < end:
+        yield time.monotonic()
+        time.sleep(0.05)
+    raise TimeoutError("the network has made no progress")
+
+
+def measure(checkout: Path, case: str, folder: Path) -> float:
+    """Returns the seconds from the old Delta's last block to the new one's first, as a Yes voter sees them."""
+    source, target = CASES[case]
+
+    def adn(command: str) -> Any:
+        done = subprocess.run([checkout / "adn", *command.split(), "-o", "json"], cwd=folder, capture_output=True, text=True)
+        assert done.returncode == 0, f"adn {command}: {done.stderr}"
+        return json.loads(done.stdout)
+
+    governors = ""
+    for n in NODES:
+        peers = " ".join(f"--peer 127.0.0.1:{PEER_PORT + other}" for other in NODES if other != n)
+        ports = f"--set adn.p2p.port={PEER_PORT + n} --set adn.rest.port={REST_PORT + n} --set adn.admin.port=0"
+        governors += " --governor " + adn(f"init --home v{n} --network {source} --p2p-host 127.0.0.1 {peers} {ports}")["validator"]["address"]
+    adn(f"genesis create --network {source} --generation 0 --out g --voting-period 20blocks --notice 4blocks --freeze 2blocks --yes{governors}")
+    for n in NODES:
+        adn(f"genesis import g/genesis.pair --pins g/pins.json --home v{n}")
+    with contextlib.ExitStack() as running:
+        for n in NODES:
+            log = running.enter_context(open(folder / f"v{n}.log", "w"))
+            environment = os.environ | {"ADN_ARCHIVE": "no" if n else "24140 0"}
+            node = running.enter_context(subprocess.Popen([checkout / "deploy/adn-run", f"v{n}"], cwd=folder, env=environment, stderr=log, stdout=log))
+            running.callback(node.terminate)
+        next(now for now in polls() if all(height(n, source, "alpha") > 1 for n in NODES))
+        by_key = sorted(NODES, key=lambda n: get(n, "/v1/node/status")["validator"]["key"])
+        voters = [n for n in NODES if case == "handover" or n != by_key[1]]
+        proposal = adn(f"upgrade propose --home v0 --network {target} --inherit-accounts --activate-in 27blocks --wait --yes")["proposal_id"]
+        for n in voters:
+            adn(f"proposal vote {proposal} yes --force --wait --yes --home v{n}")
+        last, since = 0, 0.0
+        for now in polls():
+            if height(voters[0], target, "delta") > 0:
+                return now - since
+            if (old := height(voters[0], source, "delta")) > last and not get(voters[0], f"/{source}/delta/block/{old}").get("after_split"):
+                last, since = old, now
+    raise AssertionError("unreachable")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("baseline", type=Path, help="a checkout of the earlier release")
+    parser.add_argument("--repeats", type=int, default=3)
+    given = parser.parse_args()
+    checkouts = [given.baseline.resolve(), ROOT]
+    for checkout in checkouts:
+        subprocess.run([checkout / "adn", "version"], env=os.environ | {"ADN_BUILD": "mainnet"}, check=True)
+    for case in CASES:
+        pauses: dict[Path, list[float]] = {checkout: [] for checkout in checkouts}
+        for checkout in given.repeats * checkouts:
+            with tempfile.TemporaryDirectory() as folder:
+                pauses[checkout].append(measure(checkout, case, Path(folder)))
+            print(f"{case}, {checkout}: {pauses[checkout][-1]:.1f} s", flush=True)
+        old, new = (statistics.median(pauses[checkout]) for checkout in checkouts)
+        print(f"{case}: {old:.1f} s before, and {new:.1f} s now, a ratio of {new / old:.2f}", flush=True)
+
+
+if __name__ == "__main__":
+    main()
