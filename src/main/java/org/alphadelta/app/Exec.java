@@ -7,11 +7,11 @@ import java.lang.reflect.Array;
 import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.alphadelta.core.Digits;
+import org.alphadelta.operator.access.ProcessText;
 
 /**
  * Replaces this process's program, as a shell's {@code exec} does. The process keeps its id, so a
@@ -60,8 +60,8 @@ final class Exec {
 
   /** Returns a pointer to each word, a null pointer, and then the words, each ending in a zero. */
   private static ByteBuffer encodeArgv(List<String> command) throws ReflectiveOperationException {
-    Charset paths = Charset.forName(System.getProperty("sun.jnu.encoding"));
-    List<byte[]> words = command.stream().map(word -> (word + '\0').getBytes(paths)).toList();
+    List<byte[]> words =
+        command.stream().map(word -> ProcessText.encodeArgument(word + '\0')).toList();
     int pointers = (words.size() + 1) * Long.BYTES;
     ByteBuffer argv =
         ByteBuffer.allocateDirect(pointers + words.stream().mapToInt(word -> word.length).sum())

@@ -157,7 +157,7 @@ class GenesisCommandsTest {
           --governor OTHERNET                          | devnet
           --governor GOVERNOR --public GOVERNOR        | committee:
           --governor GOVERNOR --account GOVERNOR       | ADDRESS=CREDITS
-          --governor GOVERNOR --account GOVERNOR=-1    | ADDRESS=CREDITS
+          --governor GOVERNOR --account GOVERNOR=-1    | not a whole number
           --governor GOVERNOR --account OTHERNET=1     | 'axtest'
           --governor GOVERNOR --account GOVERNOR=1 --account GOVERNOR=2 | account
           --governor GOVERNOR --notice 10blocks --freeze 10blocks --horizon 100000blocks | notice

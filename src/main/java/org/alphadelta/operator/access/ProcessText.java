@@ -59,6 +59,11 @@ public final class ProcessText {
     return restored;
   }
 
+  /** Returns the bytes that another JVM in this locale would decode to a path or other argument. */
+  public static byte[] encodeArgument(String text) {
+    return text.getBytes(LOCALE);
+  }
+
   /** Returns whether bytes were lost in decoding, or would be lost in encoding as UTF-8. */
   public static boolean hasEncodingLoss(String text) {
     return text.indexOf(REPLACEMENT) >= 0 || !UTF_8.newEncoder().canEncode(text);

@@ -447,7 +447,7 @@ class ProofCommandTest {
   @Test
   @Tag("slow")
   void refusesInputThatIsTooLarge() throws IOException {
-    verify(answers(4, ACCOUNT) + " ".repeat(32 << 20)).exitsWith(3);
+    verify(answers(4, ACCOUNT) + " ".repeat(32 << 20)).exitsWith(2);
     Bytes many = Bytes.utf8("{\"a\":[" + "0,".repeat(1_000_000) + "0]}");
     assertThat(catchThrowableOfType(Json.MalformedException.class, () -> Json.parseAll(many, 1)))
         .isNotNull();

@@ -144,7 +144,7 @@ class GenesisFoundTest {
     refused(ALL + " impostor", "impostor is a second application of bob");
     refused("alice bob carol twin", "twin has the key of another");
     refused("alice bob", "no application of carol, dave");
-    refused(ALL + " founding.txt", "is not an application");
+    found(ALL + " founding.txt", "refused").isRefused(2, "is not an application");
   }
 
   @ParameterizedTest
