@@ -38,7 +38,6 @@ ROOT = Path(__file__).resolve().parent.parent
 CHAINS = ["alpha", "delta"]
 HOSTS = [1, 2, 3]
 CLONE_NEWNET = 0x40000000
-EXIT_HANDED_OVER = 20
 PART_TARGET_SECONDS = 0.5
 HOST_TARGET_SECONDS = 3.0
 FIRST_BLOCKS = 35
@@ -71,7 +70,6 @@ class Network:
         self.prefix = f"adn{os.getpid()}-"
         self.commands: dict[str, list[str]] = {}
         self.processes: dict[str, subprocess.Popen] = {}
-        self.mainnet: set[str] = set()
 
     def __enter__(self) -> Network:
         self.ip("netns", "add", self.prefix + "hub")
@@ -98,8 +96,7 @@ class Network:
         self.ip("-n", self.prefix + "hub", *arguments)
 
     def inside(self, name: str, *command: object) -> list[str]:
-        build = "mainnet" if name in self.mainnet else "network-upgrades"
-        return ["ip", "netns", "exec", self.prefix + name, "env", "ADN_BUILD=" + build, *map(str, command)]
+        return ["ip", "netns", "exec", self.prefix + name, *map(str, command)]
 
     def run(self, name: str, *command: object) -> str:
         done = subprocess.run(self.inside(name, *command), cwd=self.folder, capture_output=True, text=True, timeout=300)
@@ -548,9 +545,6 @@ def upgrade(cluster: Cluster, network: str, lost: int) -> None:
     first, second = (name for name in cluster.machines if name != f"m{lost}")
 
     def has_arrived(name: str) -> bool:
-        if net.processes[name].poll() == EXIT_HANDED_OVER:
-            net.mainnet.add(name)
-            net.start(name)
         return ((net.get(name, "/v1/node/status") or {}).get("pair") or {}).get("network") == network
 
     with cluster.fault("killed", cluster.host(lost)):

@@ -146,7 +146,7 @@ class TwoCommandsIT {
           .contains(
               "* network",
               "never be upgraded",
-              "code " + ExitCode.OTHER_BUILD,
+              "mainnet build takes over",
               "admin tokens",
               "up to 24 s")
           .contains(
@@ -176,8 +176,9 @@ class TwoCommandsIT {
 
     network.kill(network.members().getLast());
     long before = System.currentTimeMillis();
-    Adn.Outcome voted = type(voter, "proposal vote %s yes --yes", id);
-    assertThat(voted.exitCode()).isZero();
+    Adn.Outcome voted = type(voter, "proposal vote %s yes --yes --timeout 1s", id);
+    assertThat(voted.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
+    assertThat(voted.err()).contains("is final, and may still count");
     assertThat(voted.err()).containsPattern("ok +disk").containsPattern("ok +clock");
     assertThat(System.currentTimeMillis() - before).as("virtual time").isLessThan(5_000);
   }
@@ -191,7 +192,8 @@ class TwoCommandsIT {
     Adn.Outcome completed = type(node, "upgrade status --watch");
     assertThat(completed.exitCode()).isZero();
     assertThat(completed.err()).doesNotContain("Yes");
-    assertThat(type(node, "proposal vote %s yes", id).exitCode()).as("a repeat").isZero();
+    Adn.Outcome repeated = type(node, "proposal vote %s yes", id);
+    assertThat(repeated.exitCode()).as(repeated.err()).isZero();
 
     proposeSoon(node);
     Adn.Outcome watched = type(node, "upgrade status --watch");

@@ -93,6 +93,6 @@ public record VoteWait(
   }
 
   private <T> Optional<T> fetch(String part, Class<T> type) {
-    return link.sendRequest(node -> node.getIfFound("/v1/proposals/" + proposal + part, type));
+    return link.sendRequest(node -> new ProposalLookup(node).findSubresource(proposal, part, type));
   }
 }
