@@ -49,6 +49,7 @@ tests:
       - {series: 'adn_condition{code="genesis-missing", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="inheritance-awaited", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="node-behind", severity="warning"}', values: 0x11 1x5 0x5}
+      - {series: 'adn_condition{code="machine-lost", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="redundancy-lost", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="etcd-slow", severity="warning"}', values: 0x11 1x5 0x5}
       - {series: 'adn_condition{code="etcd-near-quota", severity="warning"}', values: 0x11 1x5 0x5}
@@ -114,6 +115,7 @@ tests:
           - {labels: '{alertname="AdnGenesisMissing", code="genesis-missing"}', value: 1}
           - {labels: '{alertname="AdnInheritanceAwaited", code="inheritance-awaited"}', value: 1}
           - {labels: '{alertname="AdnNodeBehind", code="node-behind"}', value: 1}
+          - {labels: '{alertname="AdnMachineLost", code="machine-lost"}', value: 1}
           - {labels: '{alertname="AdnRedundancyLost", code="redundancy-lost"}', value: 1}
           - {labels: '{alertname="AdnEtcdSlow", code="etcd-slow"}', value: 1}
           - {labels: '{alertname="AdnEtcdNearQuota", code="etcd-near-quota"}', value: 1}
@@ -235,6 +237,23 @@ tests:
           - {labels: '{alertname="AdnMissedSignatures", validator="own"}', value: 1}
           - {labels: '{alertname="AdnValidatorAbsent", validator="own"}', value: 1}
           - {labels: '{alertname="AdnValidatorAbsent", validator="other"}', value: 1}
+
+  - name: one validator on two machines fires, unless they are a cluster
+    interval: 5s
+    input_series:
+      - {series: 'up{job="adn", instance="a"}', values: 1x10}
+      - {series: 'adn_validator_info{job="adn", instance="a", validator="copied"}', values: 1x10}
+      - {series: 'adn_validator_info{job="adn", instance="b", validator="copied"}', values: 1x10}
+      - {series: 'adn_validator_info{job="adn", instance="c", validator="clustered"}', values: 1x10}
+      - {series: 'adn_validator_info{job="adn", instance="d", validator="clustered"}', values: 1x10}
+      - {series: 'adn_cluster_machines{job="adn", instance="a"}', values: 0x10}
+      - {series: 'adn_cluster_machines{job="adn", instance="b"}', values: 0x10}
+      - {series: 'adn_cluster_machines{job="adn", instance="c"}', values: 2x10}
+      - {series: 'adn_cluster_machines{job="adn", instance="d"}', values: 2x10}
+    promql_expr_test:
+      - expr: count by (alertname, validator) (ALERTS{alertstate="firing"})
+        eval_time: 35s
+        exp_samples: [{labels: '{alertname="AdnValidatorRunsTwice", validator="copied"}', value: 1}]
 
   - name: missing every fifth height fires, and one pause of ten heights does not
     interval: 5s

@@ -61,6 +61,20 @@ groups:
           next_step: "Check this machine's load, disk latency, clock and peers."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/not-signing.md"
 
+      # The machines of a cluster count as one. A move to another host is over before this fires.
+      - alert: AdnValidatorRunsTwice
+        expr: |
+          ceil(sum by (job, validator) (
+            adn_validator_info / on (job, instance) group_left () clamp_min(adn_cluster_machines, 1)
+          )) > 1
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.validator }} runs on several machines that are not one cluster, so it can sign twice."
+          next_step: "Stop all of them but one now."
+          runbook_url: '{{ with $externalLabels.adn_url }}{{ . }}{{ else }}file:///usr/share/doc/adn/{{ end }}docs/runbooks/keys.md#a-key-has-signed-twice'
+
       # One alert for each validator, however many nodes see its absence.
       - alert: AdnValidatorAbsent
         expr: |
@@ -196,7 +210,7 @@ groups:
         expr: adn_condition{code="no-recent-vote"} == 1
         for: 15s
         annotations:
-          summary: "{{ $labels.instance }} is in the committee but has not voted for 20 blocks."
+          summary: "{{ $labels.instance }} is in the committee but has not voted for 10 blocks."
           next_step: "Run 'adn signer status', and check this machine's load, clock and peers."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/not-signing.md"
 
@@ -416,6 +430,14 @@ groups:
         annotations:
           summary: "The validator of {{ $labels.instance }} has only one machine that is known to be ready."
           next_step: "Run 'adn cluster status' on each machine, and start or repair those that are not ready. Restart a ready machine only while another is ready."
+          runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/cluster.md#a-machine-is-not-ready"
+
+      - alert: AdnMachineLost
+        expr: adn_condition{code="machine-lost"} == 1
+        for: 15s
+        annotations:
+          summary: "A machine of the validator of {{ $labels.instance }} is not ready."
+          next_step: "Run 'adn cluster status', and start or repair that machine."
           runbook_url: "{{ with $externalLabels.adn_url }}{{ . }}{{ else }}http://{{ $labels.instance }}/console/{{ end }}docs/runbooks/cluster.md#a-machine-is-not-ready"
 
       - alert: AdnEtcdSlow

@@ -16,7 +16,7 @@ export function governors({ governors: all, take_over: takeOver, block }, size) 
   if (takeOver === 1 && size > 1) {
     return 'One governor owns the committee: its key alone can remove every other validator.';
   }
-  return `${takeOver} of ${count(all, 'governor')} can take over, ${block} can block.`;
+  return `Any ${takeOver} of the ${count(all, 'governor')} can approve a change, and any ${block} can prevent it.`;
 }
 
 /** Shortens a hash or key to its first eight digits, and an address to both its ends. */

@@ -54,6 +54,11 @@ export function badge(text, tone = 'neutral') {
   return html`<span class="badge ${tone}">${text}</span>`;
 }
 
+/** One of the node's answers 'yes', 'no' and 'unknown'. */
+export function verdict(answer) {
+  return badge(format.label(answer), { yes: 'good', no: 'bad' }[answer] ?? 'warning');
+}
+
 /** Text that others wrote. It cannot reorder, hide or overflow what surrounds it. */
 export function foreign(text) {
   const whole = String(text);

@@ -57,17 +57,21 @@ class DashboardsIT {
     assertThat(findColour(panel, shown)).isEqualTo(colour);
   }
 
-  /** A machine is its validator's letter, and in a cluster the number of its machines. */
+  /** All machines of the validator respond, and each has a verdict. */
   @ParameterizedTest
-  @CsvSource({"a b c, 1, green", "a a, 2, red", "a3 a3 a3 b2, 1, green", "a2 a2 a, 2, red"})
-  void onlyOneSigningMachineForEachValidatorIsGreen(String machines, int shown, String colour)
+  @CsvSource({"0 0, 0, red", "NaN 0, 0, red", "0 1 NaN, 1, green"})
+  void aValidatorIsGreenOnlyIfANodeHasSeenItSign(String verdicts, int shown, String colour)
       throws IOException {
-    addMachines(machines);
+    for (String verdict : verdicts.split(" ", -1)) {
+      String name = "adn_validator_signs{job='adn',validator='a',instance='" + series.size() + "'}";
+      series.add(Map.of("series", name, "values", verdict));
+    }
 
     for (String dashboard : List.of("overview", "cluster")) {
-      JsonNode panel = findPanel(dashboard, "Machines that sign");
+      JsonNode panel = findPanel(dashboard, "Signs");
       assertShows(panel, shown);
-      assertThat(findColour(panel, shown)).isEqualTo(colour);
+      assertThat(panel.at("/fieldConfig/defaults/mappings/0/options/" + shown + "/color").asText())
+          .isEqualTo(colour);
     }
   }
 
@@ -82,6 +86,7 @@ class DashboardsIT {
     assertThat(findColour(panel, shown)).isEqualTo(colour);
   }
 
+  /** A machine is its validator's letter, and in a cluster the number of its machines. */
   private void addMachines(String machines) {
     String[] all = machines.split(" ", -1);
     for (int node = 0; node < all.length; node++) {

@@ -40,6 +40,20 @@ final class ConditionsPage {
       Conditions that have lasted for 10 s have a second allowance of that size, so that many brief ones cannot hide an outage. A start beyond the
       limit is recorded late, or only counted if the condition ends first. The status and the metrics are never limited.
 
+      ## Does it sign?
+
+      `adn status`, the console and `health` in `/v1/node/status` also give two verdicts. Each is `yes`, `no` or `unknown`.
+
+      | verdict | metric | `no` if |
+      |---|---|---|
+      | signs | `adn_validator_signs` | the node has seen no vote of its validator for 10 blocks and 5 s, or a stalled height lacks that vote |
+      | can sign | `adn_machine_can_sign` | this machine lacks its key, its signer or etcd, is refused, or hangs |
+
+      "Signs" follows the votes that this node and its siblings have seen, because a commit certificate leaves out distant validators.
+      It is `unknown` while the node sees no voting: just after a start, when it is cut off, or when it has voted and a stalled chain waits for others.
+
+      The health is `critical` as soon as a verdict is `no`, even before a condition has started.
+
       ## Conditions in the status
 
       """;

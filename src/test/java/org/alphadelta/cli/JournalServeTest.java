@@ -103,6 +103,31 @@ class JournalServeTest {
   }
 
   @Test
+  void noJournalAnswersForTheOthers(@TempDir Path others) throws IOException {
+    List<JournalRecord> harmless = Histories.decisions(1);
+    Path damaged = JournalHome.of(others.resolve("damaged"), Histories.decisions(50));
+    JournalHome.damage(damaged, 2_000);
+    arguments.add(
+        arguments.size() - 1, "--home=" + JournalHome.of(others.resolve("cheater"), harmless));
+    arguments.add("--home=" + damaged);
+    serve();
+
+    assertThat(awaitDone("/v1/journal/explain/evidence?origin=cheater").path("sentences"))
+        .isEmpty();
+    assertThat(awaitDone("/v1/journal/explain/evidence").at("/sentences/0/origin").asText())
+        .isEqualTo(home.getFileName().toString());
+    JsonNode verified = awaitDone("/v1/journal/verification").path("result");
+    assertThat(verified.path("verdict").asText()).isEqualTo("wrong");
+    assertThat(verified.findValuesAsText("origin")).contains("damaged");
+  }
+
+  private JsonNode awaitDone(String target) {
+    return await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> json(target), found -> found.path("state").asText().equals("done"));
+  }
+
+  @Test
   void adminRequestsDisplaceNothingFromTheMergedList(@TempDir Path other) throws IOException {
     List<JournalRecord> records = new ArrayList<>(Histories.decisions(1));
     records.addAll(Histories.audit(4_200));

@@ -157,11 +157,7 @@ class NodeCommandsTest {
 
     assertThat(cli.run("status", "--home", home).out())
         .contains(
-            "height 17",
-            "tolerates sample",
-            "1 of 1 can take over",
-            "one governor owns",
-            "phase      sample")
+            "height 17", "tolerates sample", "can sign", "one governor owns", "phase      sample")
         .startsWith("WARNING    sample: sample");
     assertThat(cli.run("status", "--node", node.url(), "-o", "json").out())
         .contains("\"height\" : \"17\"");

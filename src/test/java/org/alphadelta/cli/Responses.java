@@ -14,6 +14,7 @@ import org.alphadelta.node.api.json.GovernanceApi.RuleJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
 import org.alphadelta.node.api.json.GovernanceApi.ToleranceJson;
 import org.alphadelta.node.api.json.GovernanceApi.ValidatorJson;
+import org.alphadelta.node.api.json.NodeApi;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
 import org.alphadelta.node.api.json.NodeApi.GenesisStatusJson;
@@ -21,6 +22,9 @@ import org.alphadelta.node.api.json.NodeApi.LivenessJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
+import org.alphadelta.node.health.Assessment;
+import org.alphadelta.node.health.Judgement;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.ProposalStatus;
 
@@ -55,7 +59,8 @@ public final class Responses {
             text,
             GovernorBound.of(1),
             false,
-            liveness);
+            liveness,
+            Optional.of(Verdict.YES));
     return new StatusJson(
         NetworkId.TESTNET,
         0,
@@ -88,6 +93,13 @@ public final class Responses {
                 List.of(),
                 List.of(),
                 Optional.empty())),
+        Optional.of(
+            new NodeApi.HealthJson(
+                Assessment.HealthLevel.WARNING,
+                text,
+                Optional.empty(),
+                Optional.of(new Judgement(Verdict.UNKNOWN, text)),
+                Optional.of(new Judgement(Verdict.NO, text)))),
         Optional.empty());
   }
 

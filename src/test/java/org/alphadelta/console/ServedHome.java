@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -20,9 +21,14 @@ final class ServedHome implements AutoCloseable {
   private final Path log;
 
   ServedHome(Path home, Path log) {
+    this(List.of(home), log);
+  }
+
+  ServedHome(List<Path> homes, Path log) {
     this.log = log;
-    List<String> command =
-        Launch.ofBuiltJar().adn(List.of("journal", "serve", "--home", home.toString()), false);
+    List<String> words = new ArrayList<>(List.of("journal", "serve"));
+    homes.forEach(home -> words.add("--home=" + home));
+    List<String> command = Launch.ofBuiltJar().adn(words, false);
     process = Launch.start(command, OperatorCommands.withoutNodeVariables(System.getenv()), log);
   }
 

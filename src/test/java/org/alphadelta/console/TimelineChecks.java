@@ -29,7 +29,7 @@ final class TimelineChecks implements PageChecks {
     assertSteps(tab, "active", List.of("votes"));
     assertSteps(tab, "pending", SWAP);
     assertThat(step(tab, "votes")).containsText("2 yes, 1 no");
-    assertThat(tab.main().locator(".timeline-summary")).containsText(MEASURED_WAIT);
+    assertThat(tab.main().locator(".timeline-summary")).containsText("voting ends at height");
     step(tab, "votes").locator("summary").press("Enter");
     tab.inspect("timeline-voting");
   }
@@ -41,7 +41,7 @@ final class TimelineChecks implements PageChecks {
     assertThat(step(tab, "ready")).containsText("3 validators");
     assertSteps(tab, "done", List.of("votes", "voting-ends"));
     assertSteps(tab, "pending", List.of("decided", "activated"));
-    assertThat(tab.main().locator(".timeline-summary")).containsText(" 3 blocks");
+    assertThat(tab.main().locator(".timeline-summary")).containsText("voting has ended");
   }
 
   @Override

@@ -15,8 +15,8 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.MachineAddress;
 import org.alphadelta.node.config.NodeConfig;
-import org.alphadelta.node.health.ClusterHealth;
 import org.alphadelta.node.health.MachineState;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.operator.access.AdminAccess;
 import org.alphadelta.operator.access.HomeFiles;
 import picocli.CommandLine.Command;
@@ -77,7 +77,7 @@ final class ClusterStatusCommand extends AdnCommand {
           one.state(),
           one.pair().map(pair -> pair.network() + " g" + pair.generation()).orElse("-"),
           one.alphaHeight().map(String::valueOf).orElse("-"),
-          one.survivesLoss());
+          one.survivesLoss().label());
     }
     List<String> lines = new ArrayList<>(List.of(health.sentence(), ""));
     lines.addAll(table.lines());
@@ -97,7 +97,7 @@ final class ClusterStatusCommand extends AdnCommand {
               "", "The " + part + " is a single point of failure: without it, no machine signs."));
     }
     print(lines, health);
-    return health.redundant().equals(ClusterHealth.Verdict.YES.label())
+    return health.signs() == Verdict.YES && health.redundant() == Verdict.YES
         ? ExitCode.DONE
         : ExitCode.NO;
   }

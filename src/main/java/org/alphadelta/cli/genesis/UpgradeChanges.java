@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.Parameter;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.node.api.json.ChainApi.MemberJson;
+import org.alphadelta.node.api.json.Consequences;
 import org.alphadelta.operator.proposal.PairSummary;
 import org.alphadelta.operator.proposal.PairSummary.Chain;
 
@@ -73,6 +74,14 @@ public record UpgradeChanges(
 
   private boolean knowsParameters() {
     return target.alpha().parameters().isPresent();
+  }
+
+  public Consequences.Comparison comparison() {
+    return new Consequences.Comparison(
+        source.members(),
+        source.alpha().supply(),
+        source.delta().supply(),
+        target.alpha().parameters());
   }
 
   private List<String> withGovernorBound(List<String> table) {

@@ -105,7 +105,11 @@ final class JournalServe extends AdnCommand {
     }
     problems.forEach(this::printNote);
     return new MergedRoutes(
-        served, lines, journals.stream().map(FollowedJournal::validatorNames).toList(), problems);
+        served,
+        given.stream().map(JournalSource::name).filter(name -> !served.containsKey(name)).toList(),
+        lines,
+        journals.stream().map(FollowedJournal::validatorNames).toList(),
+        problems);
   }
 
   /** Merges the newest events of each journal. */

@@ -26,6 +26,7 @@ import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.node.health.Assessment;
 import org.alphadelta.node.health.MachineGauges;
 import org.alphadelta.node.health.MachineRules;
 import org.alphadelta.operator.access.HomeFiles;
@@ -50,7 +51,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description =
         "Show the status of a node: what is wrong and what to do, its chains, peers and upgrades. "
-            + "Exits with 3 if a condition is critical, with 4 if the node runs no chains yet, and with 5 if it is stopped or does not answer.",
+            + "Exits with 3 if a condition is critical or the validator does not sign, with 4 if the node runs no chains yet, and with 5 if it is stopped or does not answer.",
     footer = {"  adn status --home node1", "  adn status --node http://127.0.0.1:4180 --watch"})
 public final class StatusCommand extends AdnCommand {
 
@@ -92,8 +93,9 @@ public final class StatusCommand extends AdnCommand {
   }
 
   private static int exitCodeOf(StatusJson status) {
-    if (status.conditions().stream()
-        .anyMatch(one -> one.severity().equals(Severity.CRITICAL.label()))) {
+    if (status.health().filter(one -> one.level() == Assessment.HealthLevel.CRITICAL).isPresent()
+        || status.conditions().stream()
+            .anyMatch(one -> one.severity().equals(Severity.CRITICAL.label()))) {
       return ExitCode.NO;
     }
     return status.chains().isEmpty() ? ExitCode.CANNOT_TELL : ExitCode.DONE;

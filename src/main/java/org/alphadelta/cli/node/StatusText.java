@@ -7,14 +7,17 @@ import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
 import org.alphadelta.node.api.json.NodeApi.GenesisStatusJson;
+import org.alphadelta.node.api.json.NodeApi.HealthJson;
 import org.alphadelta.node.api.json.NodeApi.ScheduledJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.chain.monitor.Activity;
+import org.alphadelta.node.health.Assessment;
+import org.alphadelta.node.health.Judgement;
+import org.alphadelta.node.health.Verdict;
 
 /** Formats a node's status as one screen of text, beginning with what is wrong. */
 final class StatusText {
@@ -22,9 +25,7 @@ final class StatusText {
 
   static List<String> of(StatusJson status) {
     Table text = tabulateConditions(status.conditions());
-    if (status.conditions().isEmpty()) {
-      text.row("health", "ok, no conditions");
-    }
+    status.health().ifPresent(health -> addVerdictRows(text, health, status.conditions()));
     String build =
         lenientFormat(
             "%s build %s, rules up to version %s",
@@ -52,7 +53,10 @@ final class StatusText {
                 chain.chain() == ChainKind.ALPHA
                     && chain.network() == status.network()
                     && chain.generation() == status.generation())
-        .forEach(alpha -> addGovernorThresholdRows(text, alpha));
+        .forEach(
+            alpha ->
+                text.rowIfPresent(
+                    "warning", alpha.governorBound().singleGovernorWarning(alpha.committeeSize())));
     status.upgrade().ifPresent(up -> text.row("upgrade", up.step() + ": " + up.sentence()));
     if (status.evidence() > 0) {
       text.row("evidence", status.evidence() + formatListIfAny(" against ", status.offenders()));
@@ -139,10 +143,23 @@ final class StatusText {
         + chain.tolerates();
   }
 
-  private static void addGovernorThresholdRows(Table text, ChainStatusJson alpha) {
-    GovernorBound bound = alpha.governorBound();
-    text.row("governors", bound.summary())
-        .rowIfPresent("warning", bound.singleGovernorWarning(alpha.committeeSize()));
+  /** The conditions above these rows already say what the headline would. */
+  private static void addVerdictRows(
+      Table text, HealthJson health, List<ConditionJson> conditions) {
+    if (conditions.isEmpty()) {
+      text.row(
+          "health",
+          health.level() == Assessment.HealthLevel.OK
+              ? "ok, no conditions"
+              : health.level().label() + ": " + health.sentence());
+    }
+    text.rowIfPresent("signs", health.signs().map(StatusText::describe))
+        .rowIfPresent("can sign", health.canSign().map(StatusText::describe));
+  }
+
+  /** A Yes has no reason, whose heights would make {@code --watch} print twice for each block. */
+  private static String describe(Judgement one) {
+    return one.verdict().label() + (one.verdict() == Verdict.YES ? "" : ": " + one.sentence());
   }
 
   private static String formatListIfAny(String prefix, List<?> items) {

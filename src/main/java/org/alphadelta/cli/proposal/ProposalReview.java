@@ -13,6 +13,7 @@ import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisHeader;
+import org.alphadelta.node.api.json.Consequences;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.RivalJson;
@@ -158,7 +159,7 @@ public record ProposalReview(
     terms.rationale().map(Rationale::sentence).ifPresent(lines::add);
     changes.map(table).ifPresent(lines::addAll);
     notes.forEach(note -> lines.add("note: " + note));
-    lines.addAll(new Consequences(terms, changes, isOwn).format());
+    lines.addAll(new Consequences(terms, changes.map(UpgradeChanges::comparison), isOwn).format());
     lines.addAll(ProposalText.formatRivals(rivals));
     return lines;
   }
@@ -170,7 +171,8 @@ public record ProposalReview(
     json.setAll((ObjectNode) Json.toTree(own));
     json.set("changes", changes.map(Json::toTree).orElseGet(json::nullNode));
     json.set("notes", Json.toTree(notes));
-    json.set("consequences", Json.toTree(new Consequences(terms, changes, isOwn).sentences()));
+    var follows = new Consequences(terms, changes.map(UpgradeChanges::comparison), isOwn);
+    json.set("consequences", Json.toTree(follows.sentences()));
     json.set("rivals", Json.toTree(rivals));
     return json;
   }

@@ -22,6 +22,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.node.api.json.Consequences;
 import org.alphadelta.node.api.json.GovernanceApi.BallotJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;

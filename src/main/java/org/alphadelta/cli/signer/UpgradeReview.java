@@ -6,10 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.cli.genesis.UpgradeChanges;
-import org.alphadelta.cli.proposal.Consequences;
 import org.alphadelta.cli.proposal.ProposalReview;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.node.api.json.Consequences;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.operator.proposal.SignerComparison;
 import org.alphadelta.signer.policy.ShownUpgrade;
@@ -48,7 +48,8 @@ final class UpgradeReview {
         sides.filter(SignerComparison::hasTargetGenesis).isPresent()
             ? "note: A signer has no balances. For the unknown totals, run 'adn proposal show' on a node that you trust."
             : "warning: the node has not sent both the old and the new genesis, so changes are missing here. Try again in a few seconds, or run 'adn proposal show' on a node that you trust.");
-    lines.addAll(new Consequences(terms, changes, key -> false).format());
+    lines.addAll(
+        new Consequences(terms, changes.map(UpgradeChanges::comparison), key -> false).format());
     lines.addAll(describeRivals(home, upgrade));
     return lines;
   }

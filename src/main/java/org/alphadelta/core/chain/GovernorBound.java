@@ -18,11 +18,19 @@ public record GovernorBound(int governors, int takeOver, int block) {
     return new GovernorBound(governors, needed, governors == 0 ? 0 : governors - needed + 1);
   }
 
-  /** Describes the bound after the label "governors", as in "3 of 4 can take over, 2 can block". */
+  /** Describes the bound after the label "governors". It must not read like a tally of votes. */
   public String summary() {
-    return governors == 0
-        ? "none"
-        : takeOver + " of " + governors + " can take over, " + block + " can block";
+    return switch (governors) {
+      case 0 -> "none";
+      case 1 -> "1, which decides alone";
+      default ->
+          governors
+              + "; any "
+              + takeOver
+              + " can approve a change, and any "
+              + block
+              + " can prevent it";
+    };
   }
 
   /** Returns a warning if one governor owns a committee that has other validators too. */

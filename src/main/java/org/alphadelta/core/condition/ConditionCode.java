@@ -127,10 +127,10 @@ public enum ConditionCode implements Labeled {
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NO_RECENT_VOTE(
       CRITICAL,
-      5,
+      0,
       3,
       "not-signing.md",
-      "This validator is in the committee and knows of nothing that keeps it from signing, but has voted on none of the last 20 blocks.",
+      "This validator is in the committee and knows of nothing that keeps it from signing, but has voted on none of the last 10 blocks, and not for 5 s.",
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NEW_QUORUM_MISSING(
       CRITICAL,
@@ -348,6 +348,13 @@ public enum ConditionCode implements Labeled {
       "cluster.md#a-machine-is-not-ready",
       "Only one machine of this validator is known to be ready, so its loss may stop the signing.",
       "Run 'adn cluster status' on each machine, and start or repair those that are not ready. Restart a ready machine only while another is ready."),
+  MACHINE_LOST(
+      WARNING,
+      10,
+      3,
+      "cluster.md#a-machine-is-not-ready",
+      "A machine of this validator is not ready, or does not report. Two others are ready.",
+      "Run 'adn cluster status', and start or repair that machine."),
   PREFLIGHT_FAILED(
       WARNING,
       0,

@@ -17,15 +17,13 @@ import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
+import org.alphadelta.node.chain.monitor.LivenessTracker;
 import org.alphadelta.node.health.HealthSnapshot.Chain;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.ledger.BlockAge;
 
 /** The conditions of consensus: stalls, a node that lags or does not sign, and evidence. */
 final class ChainRules {
-  /** A block needs only a quorum, so some are final before a working validator has voted. */
-  static final int UNSIGNED_BLOCKS = 20;
-
   private ChainRules() {}
 
   static Stream<Condition> evaluate(HealthSnapshot facts) {
@@ -308,7 +306,7 @@ final class ChainRules {
             own ->
                 whyNotSigning(facts, chain, own)
                     .map(why -> Condition.of(NOT_SIGNING, chain.name(), facts.nowMillis(), why))
-                    .or(() -> detectMissingVotes(facts, chain, own))
+                    .or(() -> detectMissingVotes(facts, chain))
                     .map(found -> found.with("height", chain.height()))
                     .map(found -> found.with("signed_height", own.signedHeight())));
   }
@@ -338,30 +336,27 @@ final class ChainRules {
     return Optional.empty();
   }
 
-  private static Optional<Condition> detectMissingVotes(
-      HealthSnapshot facts, Chain chain, HealthSnapshot.Signing own) {
-    long voted = Math.max(own.signedHeight(), own.votedHeight());
-    long unsigned = chain.height() - Math.max(voted, own.withheldHeight());
-    boolean following =
-        !chain.liveness().stalled() && !chain.freshness().isBehind(chain.clockAheadMillis());
-    return following && unsigned >= UNSIGNED_BLOCKS
-        ? Optional.of(
-            Condition.of(
-                ConditionCode.NO_RECENT_VOTE,
-                chain.name(),
-                facts.nowMillis(),
-                lenientFormat(
-                    "this validator has voted on none of the last %s blocks of %s; %s",
-                    unsigned, chain.name(), whyNoVote(facts, chain))))
-        : Optional.empty();
-  }
-
-  private static String whyNoVote(HealthSnapshot facts, Chain chain) {
-    long connected =
-        chain.committee().keys().stream().filter(facts.peers().validators()::contains).count();
-    return Quorum.isConsensusQuorum((int) connected + 1, chain.committee().size())
-        ? "it is connected to enough validators"
-        : "it is connected to too few validators, and only downloads the final blocks";
+  /** A stall, a lag and a raised watermark have conditions of their own. */
+  private static Optional<Condition> detectMissingVotes(HealthSnapshot facts, Chain chain) {
+    long withheld = chain.signing().map(HealthSnapshot.Signing::withheldHeight).orElse(0L);
+    if (chain.liveness().stalled()
+        || chain.freshness().isBehind(chain.clockAheadMillis())
+        || chain.height() - withheld < LivenessTracker.MISSED_BLOCKS) {
+      return Optional.empty();
+    }
+    String links =
+        SigningRules.isConnectedToQuorum(facts, chain)
+            ? "; it is connected to enough validators"
+            : "; it is connected to too few validators, and only downloads the final blocks";
+    return SigningRules.judgeOwnView(facts, chain)
+        .filter(own -> own.verdict() == Verdict.NO)
+        .map(
+            own ->
+                Condition.of(
+                    ConditionCode.NO_RECENT_VOTE,
+                    chain.name(),
+                    facts.nowMillis(),
+                    own.sentence() + links));
   }
 
   private static Optional<Condition> detectEvidence(HealthSnapshot facts) {

@@ -1,7 +1,6 @@
 package org.alphadelta.node.health;
 
 import static com.google.common.base.Strings.lenientFormat;
-import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,14 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.ConditionCode;
 
 /**
- * Whether a validator of several machines signs, and whether it survives the loss of each. It has
- * no addresses, because it is public.
+ * Whether a validator of several machines survives the loss of each. It has no addresses, because
+ * it is public.
  *
  * @param self the name of the machine that has this view
  * @param singlePointsOfFailure the parts other than machines of which there is only one
@@ -32,13 +30,6 @@ public record ClusterHealth(
 
   public ClusterHealth {
     machines = List.copyOf(machines);
-  }
-
-  /** An answer that does not guess about a machine that is silent. */
-  public enum Verdict implements Labeled {
-    YES,
-    NO,
-    UNKNOWN
   }
 
   /** {@code height} is that of the Alpha of {@code pair}. */
@@ -84,13 +75,23 @@ public record ClusterHealth(
         .orElse(MachineState.UNKNOWN);
   }
 
-  public Verdict signs() {
-    if (countReady() > 0) {
-      return Verdict.YES;
-    }
-    return machines.stream().allMatch(one -> one.state().preventsSigning())
-        ? Verdict.NO
-        : Verdict.UNKNOWN;
+  private Stream<Machine> siblings() {
+    return machines.stream().filter(one -> !one.name().equals(self));
+  }
+
+  Optional<String> findReadySibling() {
+    return siblings()
+        .filter(one -> one.state() == MachineState.READY)
+        .map(Machine::name)
+        .findFirst();
+  }
+
+  boolean hasSiblingOfUnknownState() {
+    return siblings().anyMatch(one -> one.state() == MachineState.UNKNOWN);
+  }
+
+  boolean hearsNoSibling() {
+    return siblings().allMatch(one -> one.state() == MachineState.UNKNOWN);
   }
 
   public Verdict survivesLossOf(Machine lost) {
@@ -119,9 +120,9 @@ public record ClusterHealth(
   }
 
   /** Returns the verdicts and their reasons in one line, without a full stop. */
-  public String sentence() {
+  public String sentence(Verdict signs) {
     String verdict =
-        switch (signs()) {
+        switch (signs) {
           case NO -> "the validator does not sign";
           case UNKNOWN -> "it is unknown whether the validator signs";
           case YES ->
@@ -138,20 +139,29 @@ public record ClusterHealth(
                           ? "the validator signs, and survives the loss of any one machine"
                           : "the validator signs, but may not survive the loss of another host");
         };
-    return verdict
-        + machines.stream()
-            .filter(one -> one.state() != MachineState.READY)
-            .map(one -> "; " + one.name() + " " + one.state().phrase())
-            .collect(joining())
-        + otherLosses.stream().map(loss -> "; " + loss).collect(joining());
+    return verdict + describeLosses().map(losses -> "; " + losses).orElse("");
+  }
+
+  /** Names each machine that is not ready, and each other part that is lost. */
+  Optional<String> describeLosses() {
+    return Stream.concat(
+            machines.stream()
+                .filter(one -> one.state() != MachineState.READY)
+                .filter(one -> one.state() != MachineState.NO_MEMBER || countReady() > 0)
+                .map(one -> one.name() + " " + one.state().phrase()),
+            otherLosses.stream())
+        .reduce((first, next) -> first + "; " + next);
   }
 
   /** If no machine is ready, this machine's other conditions give the cause. */
-  Optional<Condition> detectLostRedundancy(long nowMillis) {
-    return countReady() == 1
-        ? Optional.of(
-            Condition.of(ConditionCode.REDUNDANCY_LOST, Condition.NODE, nowMillis, sentence())
-                .with("machines", machines.size()))
-        : Optional.empty();
+  Optional<Condition> detectLostMachines(long nowMillis) {
+    if (countReady() == 0 || (countReady() > 1 && countReady() == machines.size())) {
+      return Optional.empty();
+    }
+    ConditionCode code =
+        countReady() == 1 ? ConditionCode.REDUNDANCY_LOST : ConditionCode.MACHINE_LOST;
+    return Optional.of(
+        Condition.of(code, Condition.NODE, nowMillis, sentence(Verdict.YES))
+            .with("machines", machines.size()));
   }
 }

@@ -1,5 +1,6 @@
 package org.alphadelta.node.health;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -132,7 +133,20 @@ public record HealthSnapshot(
       long votedHeight,
       long withheldHeight,
       Optional<PublicKey> missingKey,
-      Optional<DisabledReason> disabled) {}
+      Optional<DisabledReason> disabled,
+      SeenVotes seen) {
+    long newestVotedHeight() {
+      return Math.max(seen.height(), Math.max(signedHeight, votedHeight));
+    }
+  }
+
+  /**
+   * The votes of its validator that this process has sent, or has received from a sibling.
+   *
+   * @param height that of the newest, or 0 if there is none
+   * @param quietMillis the time since the newest, or else since the chain was opened
+   */
+  public record SeenVotes(long height, long quietMillis) {}
 
   /**
    * The connections for the current chains, or for the search for a genesis.
@@ -310,7 +324,12 @@ public record HealthSnapshot(
       boolean canStillPass,
       boolean awaitsVote,
       List<PublicKey> divergent,
-      boolean dropsBalances) {}
+      boolean dropsBalances) {
+    /** A proposal that can still pass comes first, and then the one that is decided earlier. */
+    static final Comparator<Proposal> BY_PROSPECT =
+        Comparator.comparing((Proposal one) -> !one.canStillPass())
+            .thenComparingLong(Proposal::activationHeight);
+  }
 
   /** The resources of this machine. {@code heap} is in MiB, measured after garbage collection. */
   public record Machine(

@@ -124,7 +124,8 @@ final class InhibitionRules {
               INHERITANCE_AWAITED,
               (facts, cause, effect) -> cause.subject().startsWith(effect.subject()),
               UPGRADE_STALLED),
-          sameValidatorsRule(MARGIN_LOST, LINKS_MISSING));
+          sameValidatorsRule(MARGIN_LOST, LINKS_MISSING),
+          rule(ConditionCode.REDUNDANCY_LOST, ConditionCode.MACHINE_LOST));
 
   private InhibitionRules() {}
 

@@ -64,7 +64,7 @@ public final class MachineRules {
         .ifPresent(found::add);
     detectClockSkew(facts).ifPresent(found::add);
     detectFutureBlock(facts).ifPresent(found::add);
-    facts.cluster().flatMap(cluster -> cluster.detectLostRedundancy(now)).ifPresent(found::add);
+    facts.cluster().flatMap(cluster -> cluster.detectLostMachines(now)).ifPresent(found::add);
     facts
         .machine()
         .signer()

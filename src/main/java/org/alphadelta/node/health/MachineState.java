@@ -24,7 +24,7 @@ public enum MachineState implements Labeled {
   NO_MEMBER("does not find the validator in the committee"),
   UPGRADE_BLOCKED("cannot continue an upgrade"),
   STALLED("receives no new blocks"),
-  NOT_VOTING("has not voted recently"),
+  NOT_VOTING("has seen no recent vote of the validator"),
   OTHER_CHAINS("runs other chains than the validator's newest");
 
   /** The blocks that a ready machine may lack, because its peers' heights run ahead a little. */
@@ -65,11 +65,7 @@ public enum MachineState implements Labeled {
 
   /** Returns whether the machine certainly signs nothing. One with a wrong clock may still vote. */
   boolean preventsSigning() {
-    return this == NO_SIGNER
-        || this == NO_ETCD
-        || this == JOINING
-        || this == REFUSED
-        || this == NO_MEMBER;
+    return this == STUCK || this == NO_SIGNER || this == NO_ETCD || this == REFUSED;
   }
 
   /**
@@ -77,6 +73,11 @@ public enum MachineState implements Labeled {
    * an operator stops another machine on the strength of this answer.
    */
   static MachineState of(HealthSnapshot facts) {
+    return findReasons(facts).stream().findFirst().orElse(READY);
+  }
+
+  /** Returns all reasons why this machine is not ready, in the order of their declaration. */
+  static Set<MachineState> findReasons(HealthSnapshot facts) {
     List<Condition> causes = ConditionRules.detectCauses(facts, (code, subject) -> false);
     Set<MachineState> found = EnumSet.noneOf(MachineState.class);
     for (Condition cause : causes) {
@@ -89,11 +90,14 @@ public enum MachineState implements Labeled {
       if (chain.height() == 0 || chain.catchUp().blocks() > MAX_LAG_BLOCKS) {
         found.add(BEHIND);
       }
+      SigningRules.judgeOwnView(facts, chain)
+          .filter(own -> own.verdict() != Verdict.YES)
+          .ifPresent(own -> found.add(NOT_VOTING));
     }
     if (facts.chains().stream().allMatch(chain -> chain.signing().isEmpty())) {
       found.add(NO_MEMBER);
     }
 
-    return found.stream().findFirst().orElse(READY);
+    return found;
   }
 }

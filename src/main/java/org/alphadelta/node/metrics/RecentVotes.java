@@ -1,11 +1,13 @@
 package org.alphadelta.node.metrics;
 
+import com.google.common.collect.Comparators;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.protocol.consensus.message.Position;
 
 /**
  * The verdicts of {@link SignatureTally} for the newest heights of each chain. Thread-safe, and a
@@ -17,6 +19,17 @@ public final class RecentVotes {
 
   private final Map<ChainId, NavigableMap<Long, Map<PublicKey, Boolean>>> chains =
       new ConcurrentHashMap<>();
+  private final Map<ChainId, Position> own = new ConcurrentHashMap<>();
+
+  /** Notes a vote of this node's validator, which this process has sent or received. */
+  void recordOwn(ChainId chain, Position vote) {
+    own.merge(chain, vote, Comparators::max);
+  }
+
+  /** Returns the newest vote of this node's validator, or {@link Position#NONE}. */
+  public Position newestOwn(ChainId chain) {
+    return own.getOrDefault(chain, Position.NONE);
+  }
 
   /**
    * Records that a committee member has voted at a height, or that it has missed it. A vote

@@ -17,6 +17,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.Member;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 
 /**
@@ -68,6 +69,7 @@ public final class SignatureTally {
 
   private final Set<PublicKey> newVoters = new HashSet<>();
   private Committee committee = Committee.EMPTY;
+  private long firstHeight;
   private long height;
   private long finished;
   private long ticks;
@@ -82,6 +84,7 @@ public final class SignatureTally {
   /** Consensus has started a height. Heights must increase. */
   public void onHeightStarted(long number, Committee members) {
     self = members.keys().stream().filter(own).findFirst();
+    firstHeight = height == 0 ? number : firstHeight;
     height = number;
     voters.headMap(number).clear();
     if (!members.equals(committee)) {
@@ -116,6 +119,10 @@ public final class SignatureTally {
         everVoted.add(sender);
       }
       recordVote(sender, message.height());
+      // At its first height, a process resends what an earlier one has signed, however long ago.
+      if (self.equals(Optional.of(sender)) && message.height() > firstHeight) {
+        metrics.recentVotes().recordOwn(chain, new OwnMessage.OfVote(signed).position());
+      }
     }
   }
 

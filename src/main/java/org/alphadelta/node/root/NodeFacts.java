@@ -22,6 +22,7 @@ import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.health.CatchUpMeter;
 import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.health.MachineGauges;
+import org.alphadelta.node.health.VoteMeter;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
@@ -39,6 +40,7 @@ import org.alphadelta.signer.SignerChannels;
 final class NodeFacts {
   private final NodeSetup setup;
   private final Map<ChainId, CatchUpMeter> meters = new HashMap<>();
+  private final Map<ChainId, VoteMeter> voteMeters = new HashMap<>();
   private final Optional<ValidatorKeys> keys;
   private HealthSnapshot.Usage heap = HealthSnapshot.Usage.UNKNOWN;
   private HealthSnapshot.Usage descriptors = HealthSnapshot.Usage.UNKNOWN;
@@ -141,7 +143,7 @@ final class NodeFacts {
   HealthSnapshot.Chain chainHealth(ChainPair.Advanced chain) {
     Committee next = chain.view().head().committee();
     return new HealthSnapshot.Chain(
-        chain.kind() + " g" + chain.pair().generation(),
+        nameOf(chain),
         chain.view().height(),
         chain.round(),
         next,
@@ -176,7 +178,19 @@ final class NodeFacts {
         keys.flatMap(own -> own.get(self))
             .filter(MissingKey.class::isInstance)
             .map(Signer::publicKey),
-        chain.disabled());
+        chain.disabled(),
+        measureVotes(chain.view().head().chain()));
+  }
+
+  private HealthSnapshot.SeenVotes measureVotes(ChainId chain) {
+    long now = setup.peers().ticks().millis();
+    return voteMeters
+        .computeIfAbsent(chain, first -> new VoteMeter(now))
+        .recordSample(setup.environment().metrics().chains().recentVotes().newestOwn(chain), now);
+  }
+
+  static String nameOf(ChainPair.Advanced chain) {
+    return chain.kind() + " g" + chain.pair().generation();
   }
 
   /** Returns the key with which this process can sign in a committee, if any. */

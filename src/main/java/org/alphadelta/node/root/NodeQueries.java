@@ -152,7 +152,7 @@ record NodeQueries(
     HealthSnapshot health = board.buildHealthSnapshot(pairs.current());
     board.reportToSiblings(health, pairs.current());
     List<Condition> active = conditions.evaluateAndReport(health, board.names());
-    are.replyTo().ifPresent(to -> to.tell(board.buildStatus(pairs.current(), active)));
+    are.replyTo().ifPresent(to -> to.tell(board.buildStatus(pairs.current(), health, active)));
   }
 
   private void askPeersThenEvaluateConditions(Optional<ActorRef<NodeStatus>> replyTo) {

@@ -19,7 +19,9 @@ import org.alphadelta.node.bootstrap.GenesisSource;
 import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
+import org.alphadelta.node.health.Assessment;
 import org.alphadelta.node.health.ClusterHealth;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.UpgradeStep;
@@ -60,6 +62,7 @@ public record NodeStatus(
     List<ValidatorId> divergent,
     long diskFreeBytes,
     List<Condition> conditions,
+    Assessment assessment,
     Optional<ClusterHealth> cluster) {
   public NodeStatus {
     chains = List.copyOf(chains);
@@ -100,6 +103,7 @@ public record NodeStatus(
    * @param signedHeight the newest height whose stored commit certificate contains this validator's
    *     precommit, or 0
    * @param tolerates the number of Byzantine validators that the committee tolerates
+   * @param signs whether this validator signs; empty if it has no duty on the chain
    */
   public record ChainProgress(
       GenesisPairId pair,
@@ -117,7 +121,8 @@ public record NodeStatus(
       GovernorBound governorBound,
       boolean concluded,
       Liveness liveness,
-      Freshness freshness) {
+      Freshness freshness,
+      Optional<Verdict> signs) {
     /** Returns how many more validators may fail, counting only those that sign. */
     public int quorumMargin() {
       return liveness.stalled()

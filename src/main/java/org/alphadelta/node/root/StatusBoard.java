@@ -26,9 +26,11 @@ import org.alphadelta.node.bootstrap.GenesisStore;
 import org.alphadelta.node.bootstrap.ServedGenesis;
 import org.alphadelta.node.chain.pair.ChainPair;
 import org.alphadelta.node.chain.pair.EvidenceKeeper;
+import org.alphadelta.node.health.Assessment;
 import org.alphadelta.node.health.AwaitedAccounts;
 import org.alphadelta.node.health.HealthSnapshot;
 import org.alphadelta.node.health.MachineReport;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.mesh.UpgradeAnnouncements;
 import org.alphadelta.node.root.NodePort.Offence;
@@ -357,7 +359,9 @@ final class StatusBoard {
         .map(chain -> chain.view().head());
   }
 
-  NodeStatus buildStatus(Optional<GenesisPairId> current, List<Condition> conditions) {
+  NodeStatus buildStatus(
+      Optional<GenesisPairId> current, HealthSnapshot health, List<Condition> conditions) {
+    Assessment assessment = Assessment.of(health, conditions, describeActivity(current));
     Optional<PublicKey> self = facts.currentValidatorKey();
     boolean hasSplit = alphaHead(current).filter(head -> head.split().isPresent()).isPresent();
     return new NodeStatus(
@@ -371,7 +375,15 @@ final class StatusBoard {
         phase(current),
         current,
         genesis,
-        chains.values().stream().map(this::progress).toList(),
+        chains.values().stream()
+            .map(
+                chain ->
+                    progress(
+                        chain,
+                        current.equals(Optional.of(chain.pair()))
+                            ? Optional.ofNullable(assessment.signsOn().get(NodeFacts.nameOf(chain)))
+                            : Optional.empty()))
+            .toList(),
         ConnectedPeer.of(connections),
         connections
             .upgrade()
@@ -390,7 +402,21 @@ final class StatusBoard {
         setup.volumes().get().stream().mapToLong(HealthSnapshot.Volume::freeMib).min().orElse(0)
             << 20,
         conditions,
-        setup.machines().map(reports -> reports.health(facts.signerHealth())));
+        assessment,
+        health.cluster());
+  }
+
+  /** Says what the node does, unless it simply runs its chains. */
+  private Optional<String> describeActivity(Optional<GenesisPairId> current) {
+    return switch (phase(current)) {
+      case UNKNOWN -> Optional.of("this node waits for its genesis: " + genesis.sentence());
+      case FETCHING -> Optional.of("this node downloads its genesis");
+      case VERIFIED -> Optional.of("this node has verified its genesis, and opens the chains");
+      case SWITCHING, BLOCKED ->
+          shownUpgrade().map(one -> "this node is upgrading: " + one.sentence());
+      case RUNNING ->
+          alphaHead(current).isEmpty() ? Optional.of("this node opens Alpha") : Optional.empty();
+    };
   }
 
   private ValidatorId identity(PublicKey key, Optional<GenesisPairId> current) {
@@ -410,7 +436,7 @@ final class StatusBoard {
         .orElse(NodePhase.RUNNING);
   }
 
-  private ChainProgress progress(ChainPair.Advanced chain) {
+  private ChainProgress progress(ChainPair.Advanced chain, Optional<Verdict> signs) {
     Committee next = chain.view().head().committee();
     return new ChainProgress(
         chain.pair(),
@@ -422,7 +448,8 @@ final class StatusBoard {
         chain
             .activity()
             .orStalledOrSyncing(
-                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis())),
+                chain.liveness().stalled(), chain.freshness().isBehind(chain.clockAheadMillis()))
+            .orNotSigning(signs.equals(Optional.of(Verdict.NO))),
         chain.disabled(),
         chain.round(),
         chain.view().signedHeight(),
@@ -431,7 +458,8 @@ final class StatusBoard {
         next.governorBound(),
         chain.view().head().hasEnded(),
         chain.liveness(),
-        facts.freshness(chain));
+        facts.freshness(chain),
+        signs);
   }
 
   /** Returns the Yes voters that computed other genesis hashes than an open proposal expects. */

@@ -2,7 +2,7 @@
 import { html, nothing } from '../lit.js';
 import { get } from '../api.js';
 import * as format from '../format.js';
-import { badge, card, empty, facts, foreign, heading, table } from '../ui.js';
+import { badge, card, empty, facts, foreign, heading, table, verdict } from '../ui.js';
 
 /** A machine can fail while no block or event arrives. */
 const REFRESH_MILLIS = 2000;
@@ -16,11 +16,6 @@ export default function open(view) {
   });
   const timer = setInterval(() => document.hidden || refresh(), REFRESH_MILLIS);
   view.signal.addEventListener('abort', () => clearInterval(timer));
-}
-
-function verdict(answer) {
-  if (answer === 'yes') return badge('Yes', 'good');
-  return answer === 'no' ? badge('No', 'bad') : badge('Unknown', 'warning');
 }
 
 function machinesPage(health) {

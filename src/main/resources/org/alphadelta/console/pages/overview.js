@@ -1,19 +1,20 @@
 // The first page: what happens next, the node's conditions, both chains and the node itself.
 import { html, nothing, repeat, svg } from '../lit.js';
-import { currentChain, get, keepFresh, node, route } from '../api.js';
+import { currentChain, node } from '../api.js';
 import * as format from '../format.js';
 import {
   account, age, badge, card, empty, facts, failure, foreign, heading, href, id, named, stylesheet, table,
+  verdict,
 } from '../ui.js';
 import { within } from './chain/chains.js';
 import { INTERVALS, readPace } from './chain/pace.js';
-import { nextEvent } from './overview/next-event.js';
 
 const KINDS = ['alpha', 'delta'];
-const SEVERITY_TONES = { critical: 'bad', warning: 'warning', info: 'info' };
+const TONES = { critical: 'bad', warning: 'warning', info: 'info', unknown: 'info', ok: 'good' };
 const ROLES = { governor: 'Governor', public: 'Public validator', observer: 'Observer' };
 const ACTIVITIES = {
   validating: ['Validating', 'good'],
+  'not-signing': ['Not signing', 'bad'],
   following: ['Following', 'good'],
   waiting: ['Waiting for Alpha', 'info'],
   closing: ['Closing', 'info'],
@@ -22,59 +23,41 @@ const ACTIVITIES = {
   barred: ['Signing disabled', 'bad'],
   stalled: ['Stalled', 'bad'],
 };
-const DISABLED_REASONS = {
-  'recovered-later': 'Never again: the validator was recovered on later chains',
-  stopped: 'Never again: the validator has stopped for a relaunch',
-};
 
 await stylesheet(new URL('overview.css', import.meta.url));
 
 /** Opens the page. */
 export default function open(view) {
   const histories = {};
-  let tally = null;
-  const redraw = view.live(['status'], async () => {
+  view.live(['status'], async () => {
     const { status } = node;
     if (!status) return html`${heading('Overview')} ${failure(node.error)}`;
     await Promise.all(KINDS.map(async (kind) => {
       histories[kind] = await readPace(currentChain(kind, status), histories[kind]);
     }));
-    return page(status, histories, tally);
+    return page(status, histories);
   });
-  keepFresh(['proposal', 'vote', 'upgrade', 'condition'], async () => {
-    tally = await readTally(currentChain('alpha')).catch(() => tally);
-    redraw();
-  }, view.signal);
 }
 
-/** Returns the tally of the open proposal with the lowest activation height, or null. */
-async function readTally(alpha) {
-  if (!alpha || node.connection === 'lost') return null;
-  const query = { network: alpha.network, generation: alpha.generation };
-  const [first] = (await get('/v1/proposals', query)).proposals
-    .filter((proposal) => proposal.status === 'open')
-    .sort((a, b) => Number(BigInt(a.activation_height) - BigInt(b.activation_height)));
-  if (!first) return null;
-  const tally = await get(route`/v1/proposals/${first.proposal_id}/tally`, query);
-  return { ...tally, genesisHash: alpha.genesis_hash };
-}
-
-function page(status, histories, tally) {
-  const currentTally = tally?.genesisHash === status.pair?.alpha ? tally : null;
-  return html`${heading('Overview')}
-    ${headline(nextEvent(status, currentTally, histories.alpha?.paceMillis))}
+function page(status, histories) {
+  return html`${heading('Overview')} ${headline(status)}
     <div class="columns">
       ${KINDS.map((kind) => chainCard(kind, currentChain(kind, status), histories[kind]))}
     </div>
-    <div class="columns">${conditionsCard(status.conditions)} ${nodeCard(status)}</div>
+    <div class="columns">${conditionsCard(status)} ${nodeCard(status)}</div>
     ${earlierChains(status)}`;
 }
 
-function headline({ sentence, tone, page: details }) {
-  return html`<div class="notice overview-next ${tone}">
-    <p id="next">${sentence}</p>
-    ${details ? html`<a href=${href(details)}>Details</a>` : nothing}
+function headline({ health: { level, sentence: text, proposal_id: proposal } }) {
+  return html`<div class="notice overview-next ${level === 'ok' ? 'neutral' : TONES[level]}">
+    <p id="next" data-level=${level}>${sentence(text)}</p>
+    ${proposal ? html`<a href=${href(['proposals', proposal])}>Details</a>` : nothing}
   </div>`;
+}
+
+/** The node's sentences have no full stop, and may begin with an address. */
+function sentence(text) {
+  return html`${named(text.replace(/^[a-z](?![a-z]*\d)/, (first) => first.toUpperCase()))}.`;
 }
 
 function chainCard(kind, chain, history) {
@@ -89,12 +72,11 @@ function chainCard(kind, chain, history) {
     ${facts([
       ['Newest block', history?.newestMillis ? age(history.newestMillis) : null],
       ['This node', ROLES[chain.role] ?? chain.role],
-      ['Signs', chain.barred ? DISABLED_REASONS[chain.barred] ?? format.label(chain.barred) : null],
+      ['Signs', chain.signs && verdict(chain.signs)],
       ['Committee', committee(chain)],
-      ['Governors', format.governors(chain.governor_bound, chain.committee_size)],
       ['Genesis', id(chain.genesis_hash)],
     ])}
-  </div>`, badge(activity, tone));
+  </div>`, badge(activity, chain.signs === 'unknown' && tone === 'good' ? 'neutral' : tone));
 }
 
 function figure(name, value) {
@@ -133,9 +115,11 @@ function committee({ committee_size: size, tolerates, liveness }) {
     tolerates ${faults} ${absent ? badge(`no votes from ${absent}`, 'warning') : nothing}`;
 }
 
-function conditionsCard(conditions) {
+function conditionsCard({ conditions, health }) {
   if (conditions.length === 0) {
-    return card('Conditions', empty('Nothing needs your attention.'), badge('Healthy', 'good'));
+    const isOk = health.level === 'ok';
+    return card('Conditions', empty(isOk ? 'Nothing needs your attention.' : sentence(health.sentence)),
+      badge(isOk ? 'Healthy' : format.label(health.level), TONES[health.level]));
   }
   const causeOf = (one) =>
     conditions.find(({ code, cause }) => code === one.cause && !cause) ?? one;
@@ -150,13 +134,13 @@ function conditionsCard(conditions) {
 }
 
 function condition(cause, severity, effects) {
-  const { code, since, sentence, next_step: nextStep, page: runbook } = cause;
+  const { code, since, next_step: nextStep, page: runbook } = cause;
   return html`<li>
     <div class="row">
-      ${badge(format.label(severity), SEVERITY_TONES[severity])} <code>${code}</code>
+      ${badge(format.label(severity), TONES[severity])} <code>${code}</code>
       <span class="muted small">began ${age(Date.parse(since))}</span>
     </div>
-    <p>${named(sentence.replace(/^[a-z](?![a-z]*1)/, (first) => first.toUpperCase()))}.</p>
+    <p>${sentence(cause.sentence)}</p>
     ${effects.map((effect) => html`<p><b>Effect:</b> ${named(effect.sentence)}.</p>`)}
     <p><b>Next step:</b> ${withCommands(nextStep)}</p>
     <p><a href="console/${runbook}">Open the runbook</a></p>
@@ -171,9 +155,13 @@ function withCommands(sentence) {
 
 function nodeCard(status) {
   const role = currentChain('alpha', status)?.role;
+  const judged = (one) => one && html`${verdict(one.verdict)}
+    ${one.verdict === 'yes' ? nothing : sentence(one.sentence)}`;
   return card('This node', facts([
     ['Role', ROLES[role]],
     status.validator && ['Validator', account(status.validator.address)],
+    ['Signs', judged(status.health.signs)],
+    ['This machine can sign', judged(status.health.can_sign)],
     status.cluster && ['Cluster', foreign(status.cluster.sentence)],
     ['Peers', html`<a href=${href(['validators'])}>${format.count(status.peers, 'peer')}</a>`],
     ['Genesis', foreign(status.genesis.sentence)],

@@ -1,21 +1,68 @@
 // Draws the steps twice: as lanes from left to right, and as a list along the same lanes.
 import { html, nothing, repeat, svg } from '../lit.js';
+import { node } from '../api.js';
 import * as format from '../format.js';
 import { badge, href, named } from '../ui.js';
-import { COLUMN, remainingSentence } from './timeline-steps.js';
 
-const MAX_LISTED_EVENTS = 100;
+/** The columns that divide the timeline. Columns give the order of steps, not their times. */
+const COLUMN = { activation: 5, closing: 6, end: 10.5 };
+
+/** The lane and the column of each step of the swap. The others are in the lane of governance. */
+const PLACES = {
+  activated: ['alpha', COLUMN.activation], 'source-closed': ['delta', COLUMN.closing],
+  'alpha-started': ['alpha', 6], 'alpha-stable': ['alpha', 7], 'handed-over': ['alpha', 7],
+  'delta-started': ['delta', 8], completed: ['delta', 9],
+};
 const STATES = {
   done: 'done', active: 'under way', pending: 'to come', failed: 'stopped here',
   unseen: 'not in this journal',
 };
 
-const eventAddress = (event) => href(['journal', event.stream, event.sequence]);
+const eventAddress = ({ events: [id] }) => href(['journal', ...id.split(' ')]);
 const percent = (column) => `${(100 * (column + 0.5)) / (COLUMN.end + 0.75)}%`;
 const left = (column) => `left: ${percent(column)}`;
 
+/** Returns the status of an upgrade's 'source' or 'target' chain, if the node stores it. */
+export function chainOf(upgrade, side, kind) {
+  const chains = node.status?.chains ?? [];
+  const alpha = chains.find((chain) => chain.genesis_hash === upgrade[`${side}_hash`]);
+  return alpha && chains.find(({ chain, network, generation }) =>
+    chain === kind && network === alpha.network && generation === alpha.generation);
+}
+
+/**
+ * Returns the steps with their places, and the three lanes as {name, end, reached, fork, branch}.
+ * A lane runs to the column `end`, and has come as far as `reached`. At `fork`, a chain's lane
+ * changes to the target chain, and the source chain branches off.
+ */
+function layOut(upgrade) {
+  const steps = upgrade.steps.map((step, index) => {
+    const [lane, column] = PLACES[step.name] ?? ['governance', index];
+    return { ...step, lane, column };
+  });
+  const isOpen = upgrade.outcome === 'open';
+  const now = isOpen ? steps.findLastIndex(({ state }) => state !== 'pending') + 0.5 : COLUMN.activation;
+  const chain = (name, fork) => {
+    if (!steps.some((step) => step.lane === name)) return { name, end: COLUMN.end, reached: COLUMN.end };
+    const done = steps.filter((step) => step.lane === name && step.state === 'done');
+    const hasArrived = ['completed', 'joined', 'handed-over'].includes(upgrade.outline.stage);
+    const columns = done.map((step) => step.column);
+    const reached = hasArrived ? COLUMN.end : Math.max(isOpen ? now : fork, ...columns);
+    const branch = upgrade.stayers === 0 ? 'none' : isOpen ? 'pending' : 'done';
+    return { name, end: COLUMN.end, reached, fork, branch };
+  };
+  const governance = { name: 'governance', end: COLUMN.activation, reached: now };
+  return [steps, [governance, chain('alpha', COLUMN.activation), chain('delta', COLUMN.closing)]];
+}
+
+function remainingSentence({ stayers, outline: { source } }) {
+  if (stayers === null) return `Whoever does not vote Yes stays on ${source}`;
+  return `${format.count(stayers || 'No', 'validator stays', 'validators stay')} on ${source}`;
+}
+
 /** The lanes from left to right. Narrow screens show only the list. */
-export function diagram(upgrade, steps, lanes) {
+export function diagram(upgrade) {
+  const [steps, lanes] = layOut(upgrade);
   const own = (lane) => steps.filter((step) => step.lane === lane.name);
   const hasSwap = lanes.some((lane) => lane.fork);
   return html`<div class="timeline-diagram">
@@ -41,7 +88,7 @@ function laneRow(upgrade, lane, steps) {
   const title = format.label(lane.name);
   const isChain = lane.name !== 'governance';
   return html`<div class="lane ${lane.name}" role="group" aria-label="${title} lane">
-    <h3>${title}${isChain ? html`<small>${upgrade.sourceName}</small>` : nothing}</h3>
+    <h3>${title}${isChain ? html`<small>${upgrade.outline.source}</small>` : nothing}</h3>
     <div class="course">
       <svg aria-hidden="true">${lines(lane)}</svg>
       ${repeat(steps, (step) => step.name, station)}
@@ -84,16 +131,16 @@ function station(step) {
 /** Names the chain at each end of a lane, with its height if this node is following it. */
 function chainLabels(upgrade, lane) {
   const height = (side) => {
-    const chain = upgrade.chain(side, lane.name);
+    const chain = chainOf(upgrade, side, lane.name);
     return chain && chain.activity !== 'archived' ? `height ${format.number(chain.height)}` : '';
   };
   const head = (name, note) => html`<div class="head">
       <strong>${name}</strong><span class="note">${note}</span>
     </div>
     <i class="arrow ${lane.reached < lane.end ? 'pending' : ''}" .style=${left(lane.end)}></i>`;
-  if (!lane.fork) return head(upgrade.sourceName, height('source'));
+  if (!lane.fork) return head(upgrade.outline.source, height('source'));
   const isOpen = upgrade.outcome === 'open';
-  return html`${head(upgrade.targetName, height('target'))}
+  return html`${head(upgrade.outline.target, height('target'))}
     ${isOpen && height('source')
       ? html`<span class="now" .style=${left(lane.reached)}>${height('source')}</span>`
       : nothing}
@@ -103,7 +150,8 @@ function chainLabels(upgrade, lane) {
 }
 
 /** The steps from top to bottom, each with the journal events behind it. */
-export function list(upgrade, steps, lanes) {
+export function list(upgrade) {
+  const [steps, lanes] = layOut(upgrade);
   const row = (step, index) => html`<li data-step=${step.name} data-state=${step.state}>
     <div class="rails" aria-hidden="true">
       ${lanes.map((lane) => rails(lane, steps, index))}
@@ -133,7 +181,7 @@ function rails(lane, steps, index) {
 }
 
 function description(step) {
-  const millis = step.events.at(-1)?.occurred_millis;
+  const millis = step.time_millis;
   const tone = step.state === 'failed' ? 'bad' : step.state === 'active' ? 'info' : 'neutral';
   return html`<div class="description">
     <div class="row">
@@ -150,11 +198,9 @@ function description(step) {
 
 function eventList(events) {
   const item = (event) =>
-    html`<li><a href=${eventAddress(event)}>${event.id}</a> ${named(event.sentence)}</li>`;
-  const shown = events.slice(-MAX_LISTED_EVENTS);
+    html`<li><a href=${eventAddress(event)}>${event.events[0]}</a> ${named(event.text)}</li>`;
   return html`<details class="small">
     <summary>${format.count(events.length, 'journal event')}</summary>
-    ${shown.length < events.length ? html`<p>The newest ${shown.length} are listed.</p>` : nothing}
-    <ul>${repeat(shown, (event) => event.id, item)}</ul>
+    <ul>${repeat(events, (event) => event.events[0], item)}</ul>
   </details>`;
 }

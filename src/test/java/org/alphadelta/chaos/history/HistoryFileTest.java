@@ -127,6 +127,8 @@ class HistoryFileTest {
                 new OwnMessage.OfVote(run.vote("v1", ALPHA, HandMadeRun.prevote(2, 1), B))),
             new Event.StateAnswered("v1", ALPHA, 5, HandMadeRun.prevote(2, 1)),
             new Event.ClusterReported("v1", List.of("v1b")),
+            new Event.VerdictReported(
+                "v1", false, List.of(ChainName.values()[0]), List.of(), List.of()),
             new Event.LivenessFailed("v1", "status 503"),
             new Event.ShutdownStarted(Event.EndCause.FINISHED),
             new Event.Interrupted(),

@@ -1,6 +1,7 @@
 package org.alphadelta.node.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
@@ -12,6 +13,9 @@ import org.alphadelta.node.bootstrap.GenesisSource;
 import org.alphadelta.node.chain.monitor.Activity;
 import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.node.chain.monitor.Liveness;
+import org.alphadelta.node.health.Assessment;
+import org.alphadelta.node.health.Judgement;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.node.root.NodePhase;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.runtime.UpgradeStep;
@@ -69,6 +73,15 @@ final class FakeStatus {
                     "an upgrade takes effect at height 40, in 37 blocks")
                 .with("activation_height", 40)
                 .with("blocks_left", 37)),
+        new Assessment(
+            Assessment.HealthLevel.OK,
+            "an upgrade takes effect at height 40, in 37 blocks",
+            Optional.empty(),
+            List.of(),
+            Optional.of(
+                new Judgement(Verdict.YES, "this validator has voted at height 3 of alpha g0")),
+            Map.of(),
+            Optional.of(new Judgement(Verdict.YES, "this machine knows of no obstacle"))),
         Optional.empty());
   }
 
@@ -94,6 +107,14 @@ final class FakeStatus {
         List.of(),
         50_000_000_000L,
         List.of(),
+        new Assessment(
+            Assessment.HealthLevel.UNKNOWN,
+            "this node downloads its genesis",
+            Optional.empty(),
+            List.of(),
+            Optional.empty(),
+            Map.of(),
+            Optional.empty()),
         Optional.empty());
   }
 
@@ -115,6 +136,7 @@ final class FakeStatus {
         world.committee.governorBound(),
         false,
         new Liveness(400, false, world.committee.size(), List.of(), List.of(), List.of()),
-        Freshness.of(Freshness.State.CURRENT));
+        Freshness.of(Freshness.State.CURRENT),
+        Optional.of(Verdict.YES));
   }
 }

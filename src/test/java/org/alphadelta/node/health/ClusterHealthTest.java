@@ -61,28 +61,21 @@ class ClusterHealthTest {
 
   @ParameterizedTest
   @CsvSource({
-    "ready, ready, YES, YES, false",
-    "ready, behind, YES, NO, true",
-    "ready, unknown, YES, UNKNOWN, true",
-    "ready, of-a-later-release, YES, UNKNOWN, true",
-    "no-signer, ready, YES, NO, true",
-    "no-signer, unknown, UNKNOWN, NO, false",
-    "no-signer, wrong-clock, UNKNOWN, NO, false",
-    "no-signer, no-signer, NO, NO, false"
+    "ready, ready, YES, false",
+    "ready, behind, NO, true",
+    "ready, unknown, UNKNOWN, true",
+    "ready, of-a-later-release, UNKNOWN, true",
+    "no-signer, ready, NO, true",
+    "no-signer, unknown, NO, false",
+    "no-signer, wrong-clock, NO, false",
+    "no-signer, no-signer, NO, false"
   })
-  void theVerdictsDoNotGuess(
-      String own,
-      String other,
-      ClusterHealth.Verdict signs,
-      ClusterHealth.Verdict redundant,
-      boolean warns) {
+  void theVerdictsDoNotGuess(String own, String other, Verdict redundant, boolean warns) {
     reports.recordOwn(report(own, NetworkId.TESTNET));
     reports.record("m2", report(other, NetworkId.TESTNET));
 
-    assertThat(reports.health(Optional.empty()).signs()).isEqualTo(signs);
     assertThat(reports.health(Optional.empty()).redundant()).isEqualTo(redundant);
-    assertThat(reports.health(Optional.empty()).detectLostRedundancy(0).isPresent())
-        .isEqualTo(warns);
+    assertThat(reports.health(Optional.empty()).detectLostMachines(0).isPresent()).isEqualTo(warns);
   }
 
   @Test
@@ -112,6 +105,6 @@ class ClusterHealthTest {
     assertThat(
             ClusterHealth.of("m1", Map.of("m1", ready, "m2", ready), Optional.of(signer))
                 .redundant())
-        .isEqualTo(ClusterHealth.Verdict.NO);
+        .isEqualTo(Verdict.NO);
   }
 }

@@ -98,7 +98,8 @@ class ConditionRulesTest {
                 chain(
                     "signing",
                     Optional.of(
-                        new HealthSnapshot.Signing(81, 0, 0, Optional.empty(), Optional.empty())))))
+                        new HealthSnapshot.Signing(
+                            91, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
     assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
         .as("one peer stayed behind in an upgrade")
@@ -112,7 +113,9 @@ class ConditionRulesTest {
         with(
             stalled.chains().getFirst(),
             "signing",
-            Optional.of(new HealthSnapshot.Signing(0, 534, 0, Optional.empty(), Optional.empty())));
+            Optional.of(
+                new HealthSnapshot.Signing(
+                    0, 534, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)));
     assertThat(found(with(stalled, "chains", List.of(rebuilt))))
         .anyMatch(one -> one.sentence().contains("already signed at height 534"));
   }
@@ -198,7 +201,8 @@ class ConditionRulesTest {
                     old,
                     "signing",
                     Optional.of(
-                        new HealthSnapshot.Signing(1, 0, 0, Optional.empty(), Optional.empty())))))
+                        new HealthSnapshot.Signing(
+                            1, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .containsExactly(NODE_BEHIND);
   }
 
@@ -267,7 +271,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            99, 0, 101, Optional.empty(), Optional.empty())))))
+                            99, 0, 101, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .containsExactly(NOT_SIGNING);
     assertThat(
             codes(
@@ -275,7 +279,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            0, 0, 100, Optional.empty(), Optional.empty())))))
+                            0, 0, 100, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
   }
 
@@ -286,14 +290,16 @@ class ConditionRulesTest {
                 chain(
                     "signing",
                     Optional.of(
-                        new HealthSnapshot.Signing(0, 81, 0, Optional.empty(), Optional.empty())))))
+                        new HealthSnapshot.Signing(
+                            0, 91, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
     assertThat(
             codes(
                 chain(
                     "signing",
                     Optional.of(
-                        new HealthSnapshot.Signing(0, 80, 0, Optional.empty(), Optional.empty())))))
+                        new HealthSnapshot.Signing(
+                            0, 90, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .containsExactly(ConditionCode.NO_RECENT_VOTE);
   }
 
@@ -392,7 +398,8 @@ class ConditionRulesTest {
   @Test
   void aMissingKeyThatTheCommitteeNamesIsReportedAtOnce() {
     HealthSnapshot.Signing own =
-        new HealthSnapshot.Signing(100, 0, 0, Optional.of(Actors.v(1)), Optional.empty());
+        new HealthSnapshot.Signing(
+            100, 0, 0, Optional.of(Actors.v(1)), Optional.empty(), SampleFacts.QUIET);
     assertThat(codes(chain("signing", Optional.of(own))))
         .containsExactly(ConditionCode.NOT_SIGNING);
   }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -49,6 +50,7 @@ import org.alphadelta.storage.disk.Underway;
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
   static final long NOW = 1_000_000;
+  static final HealthSnapshot.SeenVotes QUIET = new HealthSnapshot.SeenVotes(0, 5_000);
 
   static final HealthSnapshot.Chain ALPHA =
       new HealthSnapshot.Chain(
@@ -58,7 +60,8 @@ public final class SampleFacts {
           Actors.committee(4, 0),
           new Liveness(400, false, 4, List.of(), List.of(), List.of()),
           Freshness.of(Freshness.State.CURRENT),
-          Optional.of(new HealthSnapshot.Signing(100, 0, 0, Optional.empty(), Optional.empty())),
+          Optional.of(
+              new HealthSnapshot.Signing(100, 0, 0, Optional.empty(), Optional.empty(), QUIET)),
           0,
           new HealthSnapshot.CatchUp(0, Optional.empty(), Optional.empty()),
           BlockSync.Gap.NONE);
@@ -192,6 +195,7 @@ public final class SampleFacts {
                           "m2",
                           MachineReport.UNKNOWN),
                       Optional.empty())));
+      case MACHINE_LOST -> inCluster(HEALTHY, "ready", "ready", "unknown");
       case NODE_STUCK -> hung(HEALTHY, Hang.Level.STUCK);
       case KEY_STOLEN -> changing(rotation(1, 6), ChangeStatus.OPEN, List.of());
       case NEW_QUORUM_MISSING ->
@@ -247,12 +251,12 @@ public final class SampleFacts {
               "signing",
               Optional.of(
                   new HealthSnapshot.Signing(
-                      100, 0, 0, Optional.of(Actors.v(1)), Optional.empty())));
+                      100, 0, 0, Optional.of(Actors.v(1)), Optional.empty(), QUIET)));
       case NO_RECENT_VOTE ->
           chain(
               "signing",
               Optional.of(
-                  new HealthSnapshot.Signing(80, 0, 0, Optional.empty(), Optional.empty())));
+                  new HealthSnapshot.Signing(80, 0, 0, Optional.empty(), Optional.empty(), QUIET)));
       case CHAIN_BARRED -> withSigningDisabled(HEALTHY, DisabledReason.STOPPED);
       case BLOCKS_PRUNED ->
           with(
@@ -344,6 +348,15 @@ public final class SampleFacts {
     };
   }
 
+  /** Makes these the facts of m1, in a cluster whose machines report these states. */
+  static HealthSnapshot inCluster(HealthSnapshot facts, String... states) {
+    Map<String, MachineReport> reports = new TreeMap<>();
+    for (String state : states) {
+      reports.put("m" + (reports.size() + 1), new MachineReport(state, Optional.empty(), 100));
+    }
+    return with(facts, "cluster", Optional.of(ClusterHealth.of("m1", reports, Optional.empty())));
+  }
+
   static HealthSnapshot failing(UpkeepTask task) {
     return machine("failures", List.of(new Upkeep.Failure(task, PublicText.of("a full disk"))));
   }
@@ -402,7 +415,7 @@ public final class SampleFacts {
   }
 
   static HealthSnapshot withSigningDisabled(HealthSnapshot facts, DisabledReason disabled) {
-    var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(disabled));
+    var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(disabled), QUIET);
     return with(
         facts, "chains", List.of(with(facts.chains().getFirst(), "signing", Optional.of(own))));
   }

@@ -261,6 +261,20 @@ public sealed interface Event {
   }
 
   /**
+   * A node's verdict on itself, which accompanies each {@link HealthReported} of a validator. A
+   * chain on which it claims no duty is in none of the lists.
+   *
+   * @param signing the chains on which it says that its validator signs
+   */
+  record VerdictReported(
+      String node,
+      boolean healthy,
+      List<ChainName> signing,
+      List<ChainName> silent,
+      List<ChainName> unknown)
+      implements Event {}
+
+  /**
    * A machine of a validator in {@code expect.names-host} has given the status of its cluster.
    *
    * @param named the machines that it names, themselves or by the member of etcd on their host

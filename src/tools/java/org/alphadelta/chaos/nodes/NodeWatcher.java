@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.ChainName;
@@ -25,11 +26,14 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.node.api.json.JournalApi.EventJson;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.NodeApi;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.ClusterHealthJson;
 import org.alphadelta.node.api.json.NodeApi.ConditionJson;
 import org.alphadelta.node.api.json.NodeApi.MachineHealthJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import org.alphadelta.node.health.Assessment;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.operator.client.EventReader;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;
 
@@ -132,6 +136,10 @@ final class NodeWatcher implements AutoCloseable {
     }
     if (reportsHealth) {
       runOnLoopUnlessClosed(() -> run.record(toHealthEvent(status.conditions())));
+      status
+          .health()
+          .filter(any -> status.validator().isPresent())
+          .ifPresent(health -> recordVerdict(health, status.chains()));
       status.cluster().filter(any -> isNamingExpected()).ifPresent(this::recordNamedHosts);
     }
     for (ChainName chain : List.copyOf(listed)) {
@@ -153,6 +161,23 @@ final class NodeWatcher implements AutoCloseable {
                 fetchBlocks(chain, json.height(), true);
               });
     }
+  }
+
+  private void recordVerdict(NodeApi.HealthJson health, List<ChainStatusJson> chains) {
+    Function<Verdict, List<ChainName>> having =
+        verdict ->
+            chains.stream()
+                .filter(chain -> chain.signs().equals(Optional.of(verdict)))
+                .flatMap(chain -> run.homes().findChain(chain.genesisHash()).stream())
+                .toList();
+    Event event =
+        new Event.VerdictReported(
+            node.name(),
+            health.level() == Assessment.HealthLevel.OK,
+            having.apply(Verdict.YES),
+            having.apply(Verdict.NO),
+            having.apply(Verdict.UNKNOWN));
+    runOnLoopUnlessClosed(() -> run.record(event));
   }
 
   private boolean isNamingExpected() {

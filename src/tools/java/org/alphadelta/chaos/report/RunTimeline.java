@@ -146,6 +146,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.SignatureAnswered e -> {}
       case Event.StateAnswered e -> {}
       case Event.ClusterReported e -> {}
+      case Event.VerdictReported e -> {}
       case Event.LivenessFailed e -> {}
       case Event.MessageSent e -> {}
       case Event.MessageDelivered e -> {}

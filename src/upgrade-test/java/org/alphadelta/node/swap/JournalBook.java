@@ -42,7 +42,7 @@ import org.alphadelta.protocol.governance.governor.RatifierEvent;
  * 03:12. The first validator voted Yes, had a full disk, and was then upgraded. The fourth voted No
  * and was down at that height.
  */
-final class JournalBook {
+public final class JournalBook {
   static final SwapWorld WORLD = new SwapWorld();
 
   /** The same sample upgrade, but with mainnet as its target. */
@@ -66,6 +66,7 @@ final class JournalBook {
   private final Hash chain;
   private final Hash approved;
   private long blockMillis;
+  private long shiftMillis;
 
   private JournalBook(SwapWorld world) {
     this.world = world;
@@ -89,7 +90,7 @@ final class JournalBook {
   }
 
   /** Returns the journal of the first validator, which was upgraded. */
-  static List<JournalRecord> upgraded() {
+  public static List<JournalRecord> upgraded() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
     book.rejection();
@@ -102,7 +103,7 @@ final class JournalBook {
   }
 
   /** Returns the journal of a validator whose disk stayed full, so that its upgrade is blocked. */
-  static List<JournalRecord> blocked() {
+  public static List<JournalRecord> blocked() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
     book.yes();
@@ -110,8 +111,31 @@ final class JournalBook {
     return book.records;
   }
 
+  /** Returns the journal of a No voter that follows the upgrade four minutes later. */
+  public static List<JournalRecord> followedLate() {
+    JournalBook book = new JournalBook(WORLD);
+    book.begin(4);
+    book.approval("03:12:00");
+    Hash id = book.approved;
+    long activation = WORLD.certificate.activation().timeMillis();
+    book.shiftMillis = activation - Instant.parse("2026-01-31T03:12:00Z").toEpochMilli();
+    book.at(
+        "03:16:00",
+        new ChainSwapEvent.Activated(
+            id,
+            WORLD.sourceId(),
+            SwapWorld.HEIGHT,
+            WORLD.certificate.activation().hash(),
+            WORLD.certificate,
+            true),
+        new ChainSwapEvent.AlphaStarted(id, WORLD.targetId()));
+    book.blockMillis = activation + 3_000;
+    book.at("03:16:02", new ChainSwapEvent.Completed(id, 1, SwapWorld.hash("new delta 1")));
+    return book.records;
+  }
+
   /** Returns the journal of a validator that hands over to the mainnet build. */
-  static List<JournalRecord> handedOver() {
+  public static List<JournalRecord> handedOver() {
     JournalBook book = new JournalBook(MAINNET);
     book.begin(1);
     book.yes();
@@ -320,7 +344,7 @@ final class JournalBook {
   }
 
   private void at(String time, Canonical... events) {
-    long millis = Instant.parse("2026-01-31T" + time + "Z").toEpochMilli();
+    long millis = Instant.parse("2026-01-31T" + time + "Z").toEpochMilli() + shiftMillis;
     for (Canonical event : events) {
       String stream =
           switch (event) {

@@ -77,9 +77,28 @@ final class IncidentJoiner {
       hindered.put(reporter, TreeRangeSet.create());
       journal.observations.forEach(one -> distinct.merge(one.links().getFirst(), one, newer));
     }
-    List<Observation> all = sortByBeginning(distinct.values().stream());
+    List<Observation> all = joinMissesOfSiblings(sortByBeginning(distinct.values().stream()));
     all.forEach(this::noteTimes);
     return all.stream().filter(one -> !repeatsOwnRecord(one)).toList();
+  }
+
+  /** Missed heights belong to the validator, whichever of its machines have recorded them. */
+  private List<Observation> joinMissesOfSiblings(List<Observation> sorted) {
+    List<Observation> all = new ArrayList<>();
+    Map<List<Object>, Integer> newest = new HashMap<>();
+    for (Observation one : sorted) {
+      List<Object> lane = List.of(reporterOf(one), one.subject());
+      Integer index = one.is(Observation.MISSED) ? newest.get(lane) : null;
+      if (index != null && all.get(index).span().isNear(one.span())) {
+        all.set(index, all.get(index).plusMissesOf(one));
+      } else {
+        if (one.is(Observation.MISSED)) {
+          newest.put(lane, all.size());
+        }
+        all.add(one);
+      }
+    }
+    return all;
   }
 
   private void noteTimes(Observation one) {

@@ -150,18 +150,26 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
               + (isAlone ? "this validator" : journal.origin())
               + " missed heights is unknown.");
     }
+    List<String> machines =
+        journals.stream()
+            .filter(one -> one.equals(journal) || one.isOfSameValidatorAs(journal))
+            .map(ObservedJournal::origin)
+            .toList();
     Map<String, Long> byChain = new TreeMap<>();
-    observations(Observation.MISSED)
-        .filter(one -> one.origin().equals(journal.origin()))
-        .flatMap(one -> one.heights().stream())
+    Observation.joinByChain(
+            observations(Observation.MISSED)
+                .filter(one -> machines.contains(one.origin()))
+                .flatMap(one -> one.heights().stream()))
         .forEach(part -> byChain.merge(part.chain().kind().label(), part.missed(), Long::sum));
-    if (byChain.isEmpty()) {
+    if (byChain.isEmpty() || !machines.getFirst().equals(journal.origin())) {
       return Optional.empty();
     }
     return Optional.of(
         lenientFormat(
             "%s missed %s (%s).",
-            isAlone ? "This validator" : journal.origin(),
+            isAlone
+                ? "This validator"
+                : (machines.size() > 1 ? "The validator of " : "") + String.join(", ", machines),
             formatCount(byChain.values().stream().mapToLong(Long::longValue).sum(), "height"),
             byChain.entrySet().stream()
                 .map(sum -> sum.getKey() + " " + sum.getValue())

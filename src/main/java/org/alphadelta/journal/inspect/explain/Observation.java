@@ -1,8 +1,14 @@
 package org.alphadelta.journal.inspect.explain;
 
 import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.Address;
@@ -62,26 +68,55 @@ public record Observation(
     }
   }
 
+  /** A record of {@code count} missed heights between two heights, which include both ends. */
+  public record Part(long first, long last, long count) {
+    private boolean isUnbroken() {
+      return count == last - first + 1;
+    }
+
+    private Range<Long> range() {
+      return Range.closedOpen(first, last + 1);
+    }
+  }
+
   /**
-   * The {@code missed} heights of a range.
+   * The heights that a validator has missed on a chain. The machines of a cluster record some of
+   * them more than once.
    *
    * @param guess the cause that an old journal has stored for the first of them
    */
   public record Heights(
-      Address validator,
-      ChainId chain,
-      long first,
-      long last,
-      long missed,
-      Optional<String> guess) {
-    Heights plus(Heights other) {
-      return new Heights(
-          validator,
-          chain,
-          Math.min(first, other.first),
-          Math.max(last, other.last),
-          missed + other.missed,
-          guess);
+      Address validator, ChainId chain, List<Part> parts, Optional<String> guess) {
+    public long first() {
+      return parts.stream().mapToLong(Part::first).min().orElseThrow();
+    }
+
+    public long last() {
+      return parts.stream().mapToLong(Part::last).max().orElseThrow();
+    }
+
+    /**
+     * Counts each height once. A sum of short stretches does not say which heights it has, so of
+     * sums that overlap only the largest counts.
+     */
+    public long missed() {
+      RangeSet<Long> known = TreeRangeSet.create();
+      RangeSet<Long> summed = TreeRangeSet.create();
+      long count = 0;
+      for (Part one :
+          parts.stream().sorted(Comparator.comparingLong(Part::count).reversed()).toList()) {
+        if (one.isUnbroken()) {
+          known.add(one.range());
+        } else if (!summed.intersects(one.range())) {
+          summed.add(one.range());
+          count += one.count();
+        }
+      }
+      count +=
+          known.asRanges().stream()
+              .mapToLong(one -> one.upperEndpoint() - one.lowerEndpoint())
+              .sum();
+      return Math.min(count, last() - first() + 1);
     }
 
     String text() {
@@ -89,10 +124,47 @@ public record Observation(
           + " g"
           + chain.generation()
           + " "
-          + first
-          + (last == first ? "" : " to " + last)
-          + (missed == last - first + 1 ? "" : " (" + missed + " of them)");
+          + first()
+          + (last() == first() ? "" : " to " + last())
+          + (missed() == last() - first() + 1 ? "" : " (" + missed() + " of them)");
     }
+  }
+
+  /** Joins the heights of each chain. */
+  static List<Heights> joinByChain(Stream<Heights> all) {
+    Map<String, List<Heights>> byChain =
+        all.collect(
+            Collectors.groupingBy(
+                one -> one.chain().toString(), TreeMap::new, Collectors.toList()));
+    return byChain.values().stream()
+        .map(
+            some ->
+                new Heights(
+                    some.getFirst().validator(),
+                    some.getFirst().chain(),
+                    some.stream().flatMap(one -> one.parts().stream()).toList(),
+                    some.getFirst().guess()))
+        .toList();
+  }
+
+  static String describe(List<Heights> heights) {
+    return heights.stream().map(Heights::text).collect(Collectors.joining(" and "));
+  }
+
+  /** Adds what another machine of the same validator has missed. It cites only this journal. */
+  Observation plusMissesOf(Observation sibling) {
+    List<Heights> all = joinByChain(Stream.concat(heights.stream(), sibling.heights.stream()));
+    return new Observation(
+        origin,
+        label,
+        subject,
+        role,
+        span.extendTo(sibling.span),
+        "the validator missed " + describe(all) + ", counted over its machines.",
+        events,
+        Stream.concat(links.stream(), sibling.links.stream()).toList(),
+        validators,
+        all);
   }
 
   boolean is(String wanted) {

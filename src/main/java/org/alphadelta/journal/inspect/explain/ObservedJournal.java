@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
@@ -162,6 +160,11 @@ public final class ObservedJournal {
     return validator;
   }
 
+  boolean isOfSameValidatorAs(ObservedJournal other) {
+    return validator.isPresent()
+        && validator.map(Address::key).equals(other.validator.map(Address::key));
+  }
+
   /** Returns false if the stream that records missed heights could not be read. */
   public boolean hasMissedHeightsStream() {
     return knowsMisses;
@@ -280,9 +283,7 @@ public final class ObservedJournal {
   }
 
   private Observation toObservation(Lane lane, List<Stretch> group) {
-    Map<String, Heights> byChain = new TreeMap<>();
-    group.forEach(
-        one -> byChain.merge(one.heights().chain().toString(), one.heights(), Heights::plus));
+    List<Heights> byChain = Observation.joinByChain(group.stream().map(Stretch::heights));
     Address absent = group.getLast().heights().validator();
     return new Observation(
         origin,
@@ -291,7 +292,7 @@ public final class ObservedJournal {
         Role.GAP,
         group.stream().map(Stretch::span).reduce(TimeSpan::extendTo).orElseThrow(),
         (lane.label().equals(Observation.MISSED) ? "missed " : "saw no vote of " + absent + " at ")
-            + byChain.values().stream().map(Heights::text).collect(Collectors.joining(" and "))
+            + Observation.describe(byChain)
             + "."
             + (group.stream().allMatch(Stretch::isDated)
                 ? ""
@@ -299,7 +300,7 @@ public final class ObservedJournal {
         group.stream().limit(MAX_CITED).map(one -> one.entry().id()).toList(),
         group.stream().map(one -> one.entry().record().link()).toList(),
         List.of(absent),
-        List.copyOf(byChain.values()));
+        byChain);
   }
 
   /** Reads the stream {@code node}. */
@@ -450,9 +451,9 @@ public final class ObservedJournal {
                   new Heights(
                       absent,
                       duty.chain(),
-                      duty.firstHeight(),
-                      duty.lastHeight(),
-                      duty.missed(),
+                      List.of(
+                          new Observation.Part(
+                              duty.firstHeight(), duty.lastHeight(), duty.missed())),
                       guess),
                   new TimeSpan(entry.millis(), duty.lastBlockMillis()),
                   duty.firstBlockMillis() > 0,

@@ -1,7 +1,5 @@
 package org.alphadelta.journal.inspect.explain;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,9 +8,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.FromBlock;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.journal.AdminEvent;
+import org.alphadelta.journal.ChainSwapEvent;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
@@ -51,26 +51,13 @@ public final class ProposalStory {
   /** The approvals of other proposals, by their block. They show why a proposal lapsed. */
   private final Map<Hash, EventId> approvals = new TreeMap<>();
 
-  /**
-   * The journal event that says why this node's upgrade is blocked, or empty if it is not blocked.
-   */
-  private Optional<EventId> blocked = Optional.empty();
-
-  private boolean upgraded;
-
-  /** The event that ends the upgrade on this node. */
-  private Optional<JournalRecord> finished = Optional.empty();
-
-  /** The event with which this node began the upgrade. */
-  private Optional<EventId> activated = Optional.empty();
-
-  /** The event with which this node accepted the target genesis from its peers. */
-  private Optional<EventId> joined = Optional.empty();
+  private final UpgradeRecord upgrade;
 
   private record Vote(Hash chain, Ballot ballot, Role role, EventId at) {}
 
   private ProposalStory(Hash id, EventCodecs codecs) {
     this.id = id;
+    this.upgrade = new UpgradeRecord(id, own);
     this.codecs = codecs;
     this.draft = new Story.Draft(codecs);
     this.requests = new CitedRequests(draft);
@@ -132,16 +119,15 @@ public final class ProposalStory {
     Optional<Correlation> subject =
         record.correlation().filter(of -> of.id().equals(id) && of.isAboutAProposal());
     if (subject.isPresent()) {
-      onProposalRecord(record, subject.get().subject());
+      onProposalRecord(record);
     } else if (hasKind(record, "proposal-approved")
         && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof RatifierEvent.ProposalApproved approved) {
       approvals.put(approved.block(), record.id());
     } else if (Streams.is(record.stream(), Streams.GENESIS)
         && codecs.decode(record) instanceof EventReading.Known known
-        && known.event() instanceof GenesisEvent.GenesisAccepted accepted
-        && isProposedGenesis(accepted.pair())) {
-      joined = Optional.of(record.id());
+        && known.event() instanceof GenesisEvent.GenesisAccepted accepted) {
+      upgrade.onGenesisAccepted(record.id(), accepted.pair());
     } else if ((Streams.is(record.stream(), Streams.NODE) || Streams.isAudit(record.stream()))
         && codecs.decode(record) instanceof EventReading.Known known
         && known.event() instanceof NodeEvent event) {
@@ -170,8 +156,11 @@ public final class ProposalStory {
    * treatment, or that this build cannot decode, is added with its standard one-sentence
    * description.
    */
-  private void onProposalRecord(JournalRecord record, Correlation.Subject subject) {
+  private void onProposalRecord(JournalRecord record) {
     EventReading reading = codecs.decode(record);
+    if (reading instanceof EventReading.Known known) {
+      upgrade.add(record, known, codecs);
+    }
     // A status record accompanies the decision, so it does not count as separate activity.
     boolean followsStart =
         !hasKind(record, "status-recorded") && downtime.addPendingRestartSentences();
@@ -183,8 +172,12 @@ public final class ProposalStory {
       addPendingVoteSentences();
       downtime.noteIfDownAtDecision(record, event, known.blockMillis(), followsStart);
       onDecision(record, event);
-    } else if (subject == Correlation.Subject.UPGRADE) {
-      onUpgradeStep(record);
+    } else if (reading instanceof EventReading.Known known
+        && known.event() instanceof ChainSwapEvent
+        && known.event() instanceof FromBlock) {
+      // The block may be much older than this node's step.
+      draft.addSentence(
+          Timeline.formatTime(record.timeMillis()) + ": " + known.sentence(), record.id());
     } else {
       draft.addSentence(record);
     }
@@ -258,7 +251,7 @@ public final class ProposalStory {
                     at));
   }
 
-  private static String describe(Approval.Rule rule) {
+  static String describe(Approval.Rule rule) {
     return (rule.ok() ? "Enough " : "Not enough ")
         + Approval.describe(rule.name())
         + ": needed "
@@ -290,20 +283,10 @@ public final class ProposalStory {
     votes.clear();
   }
 
-  private void onUpgradeStep(JournalRecord record) {
-    if (hasKind(record, "activated")) {
-      activated = Optional.of(record.id());
-    }
-    if (hasKind(record, "completed") || hasKind(record, "handed-over")) {
-      finished = Optional.of(record);
-    }
-    upgraded = decision.isPresent() || activated.isPresent() || upgraded;
-    blocked = hasKind(record, "blocked") ? Optional.of(record.id()) : Optional.empty();
-    draft.addSentence(record);
-  }
-
   private void addClosingSentences() {
-    if (decision.isEmpty() || blocked.isPresent()) {
+    Optional<EventId> activated =
+        upgrade.lastEntryOf(ChainSwapEvent.Activated.class).map(UpgradeRecord.Entry::id);
+    if (decision.isEmpty() || upgrade.findObstacle().isPresent()) {
       downtime.addPendingRestartSentences();
     }
     addPendingVoteSentences(); // a node that catches up may record them after the decision
@@ -337,66 +320,17 @@ public final class ProposalStory {
 
   /** Says how the operator can go on from staying. */
   private void addAdvice() {
-    if (decision.orElse(null) instanceof RatifierEvent.ProposalApproved
-        && activated.isEmpty()
-        && joined.isEmpty()
-        && !hasCountedYes()) {
+    if (upgrade.stage() == UpgradeRecord.Stage.STAYED) {
       draft.addSentence(
           "To move to the new chains, run 'adn upgrade follow'; see docs/runbooks/blocked-upgrade.md#the-node-was-left-behind.",
           decidedAt.orElseThrow());
     }
   }
 
-  private boolean hasCountedYes() {
-    return own.findCounted(id).filter(vote -> vote.ballot() == Ballot.YES).isPresent();
-  }
-
   private void prependVerdict() {
-    String name = "Proposal " + id.brief();
-    if (decision.orElse(null) instanceof RatifierEvent.ProposalClosed closed) {
-      draft.prependSentence(
-          lenientFormat("%s ended as %s at height %s.", name, closed.status(), closed.height()),
-          decidedAt.orElseThrow());
-    } else if (decision.isPresent() || activated.isPresent()) {
-      draft.prependSentence(
-          name + " was approved. " + describeOwnUpgradeProgress(),
-          Stream.of(
-                  own.findUncounted(id).or(() -> own.findCounted(id)).map(OwnVotes.Vote::event),
-                  decidedAt.or(() -> activated),
-                  blocked,
-                  joined,
-                  finished.map(JournalRecord::id))
-              .flatMap(Optional::stream)
-              .toList());
-    } else {
-      draft
-          .lastCitedEvent()
-          .ifPresent(
-              last -> draft.prependSentence(name + " is not decided in this journal.", last));
+    if (draft.lastCitedEvent().isPresent()) {
+      Stream.concat(upgrade.describeDuration().stream(), Stream.of(upgrade.verdict()))
+          .forEach(one -> draft.prependSentence(one.text(), one.events()));
     }
-  }
-
-  private String describeOwnUpgradeProgress() {
-    if (finished.isPresent()) {
-      return hasKind(finished.get(), "completed")
-          ? "This node has completed the upgrade."
-          : "This node has handed its home over to the next build.";
-    }
-    if (blocked.isPresent() && (hasCountedYes() || activated.isPresent())) {
-      return hasCountedYes()
-          ? "This validator voted yes, but its upgrade is still blocked."
-          : "This node follows the upgrade, but is still blocked.";
-    }
-    if (upgraded && (hasCountedYes() || activated.isPresent())) {
-      return "This node has begun the upgrade, and has not completed it.";
-    }
-    if (joined.isPresent()) {
-      return "This node has joined the new chains afterwards.";
-    }
-    return hasCountedYes()
-        ? "This validator voted yes, but no step of its upgrade is recorded yet."
-        : "This node stays on the source chain because it "
-            + own.describe(id).orElse("cast no vote")
-            + ".";
   }
 }

@@ -36,6 +36,7 @@ import org.alphadelta.node.api.json.JournalViewApi.JournalVerificationJson;
 import org.alphadelta.node.api.json.JournalViewApi.MissedJson;
 import org.alphadelta.node.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.TimelineApi;
 
 /** The results of {@code adn journal explain} and {@code verify}, shared by all clients. */
 final class Analyses {
@@ -53,6 +54,7 @@ final class Analyses {
   private final ServedJournal journal;
   private final MonotonicClock clock;
   private final WholeReads reads;
+  private final UpgradeTimelines timelines;
   private final WholeReads.Task<JournalVerdictJson> verification;
   private final WholeReads.Task<IncidentStory> missed;
   private final Map<Question, WholeReads.Task<Explanation>> explanations =
@@ -68,6 +70,7 @@ final class Analyses {
     this.journal = journal;
     this.clock = clock;
     this.reads = new WholeReads(journal, clock);
+    this.timelines = new UpgradeTimelines(journal, reads);
     this.verification = reads.new Task<>(this::verify);
     this.missed =
         reads
@@ -97,6 +100,11 @@ final class Analyses {
     return Maps.filterKeys(ends, stream -> !Streams.isAudit(stream));
   }
 
+  TimelineApi.TimelineJson pollTimeline(Optional<String> id) {
+    return timelines.poll(
+        mapUsageErrorToBadRequest(Topic.UPGRADE, id, () -> new Question(Topic.UPGRADE, id)).id());
+  }
+
   JournalVerificationJson pollVerification() {
     WholeReads.Progress<JournalVerdictJson> progress =
         verification.pollAndRerunIfOutdated(
@@ -117,7 +125,10 @@ final class Analyses {
             report.findings(),
             found ->
                 new JournalFindingJson(
-                    found.kind().label(), found.event().map(EventId::toString), found.sentence())));
+                    found.kind().label(),
+                    found.event().map(EventId::toString),
+                    found.sentence(),
+                    "")));
   }
 
   /** Fails with status 404 for an unknown topic, and with 400 if the id does not fit the topic. */

@@ -32,9 +32,12 @@ import org.alphadelta.node.api.json.JournalViewApi.JournalVerificationJson;
 import org.alphadelta.node.api.json.JournalViewApi.MissedJson;
 import org.alphadelta.node.api.json.JournalViewApi.StreamEndJson;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.TimelineApi;
 
 /** The routes that search, explain and verify a journal. */
 public final class BrowsingRoutes {
+  static final String EXPLAIN = "/v1/journal/explain/{topic}";
+  static final String VERIFY = "/v1/journal/verification";
   static final int DEFAULT_EVENTS = 50;
   static final int MAX_EVENTS = 200;
   private static final int MAX_TEXT = 200;
@@ -51,6 +54,10 @@ public final class BrowsingRoutes {
   public BrowsingRoutes(ServedJournal journal) {
     this.journal = journal;
     this.analyses = new Analyses(journal, MonotonicClock.system());
+  }
+
+  Analyses analyses() {
+    return analyses;
   }
 
   public List<HttpOperation> endpoints() {
@@ -80,11 +87,18 @@ public final class BrowsingRoutes {
                 this::readEventDetail)
             .withOperationId("getJournalEvent", JournalDetailJson.class),
         jsonRoute(
-                "/v1/journal/explain/{topic}",
+                EXPLAIN,
                 "Explain a topic from the journal",
                 call -> analyses.pollExplanation(call.pathParam("topic"), call.queryParam("id")))
             .withOperationId("explainJournal", ExplanationJson.class)
             .withQuery("id", "The item, as for `adn journal explain`. Default: the newest."),
+        jsonRoute(
+                "/v1/journal/timeline",
+                "Get the steps of an upgrade",
+                call -> analyses.pollTimeline(call.queryParam("id")))
+            .withOperationId("getUpgradeTimeline", TimelineApi.TimelineJson.class)
+            .withQuery(
+                "id", "A proposal id, or its first digits. Default: the one that matters now."),
         jsonRoute(
                 "/v1/journal/missed",
                 "List the incidents: missed heights, stalls, stops and conditions",
@@ -95,10 +109,7 @@ public final class BrowsingRoutes {
             .withOperationId("listMissedHeights", MissedJson.class)
             .withQuery("since_millis", "The earliest time, in Unix milliseconds.")
             .withQuery("until_millis", "The latest time, in Unix milliseconds."),
-        jsonRoute(
-                "/v1/journal/verification",
-                "Verify the journal",
-                call -> analyses.pollVerification())
+        jsonRoute(VERIFY, "Verify the journal", call -> analyses.pollVerification())
             .withOperationId("verifyJournal", JournalVerificationJson.class));
   }
 

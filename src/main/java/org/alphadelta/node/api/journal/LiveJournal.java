@@ -25,6 +25,9 @@ import org.alphadelta.journal.inspect.verify.JournalVerifier;
 import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.root.NodeFeed;
 import org.alphadelta.node.root.NodePort;
+import org.alphadelta.node.root.NodeStatus;
+import org.alphadelta.protocol.genesis.Succession;
+import org.alphadelta.protocol.genesis.UpgradeCertificate;
 
 /**
  * The journal of the node in this process. A read fails with {@link JournalDamage} as its cause if
@@ -127,6 +130,18 @@ public final class LiveJournal implements ServedJournal {
       named = named.withNetworkOfPair(chain.pair());
     }
     return named;
+  }
+
+  @Override
+  public Optional<NodeStatus> status() {
+    return Optional.of(await(node.status()));
+  }
+
+  @Override
+  public List<UpgradeCertificate> certificates() {
+    return await(node.genesis())
+        .map(served -> Succession.oldestFirst(served.certificates()))
+        .orElse(List.of());
   }
 
   @Override

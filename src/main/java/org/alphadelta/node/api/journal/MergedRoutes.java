@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.journal.inspect.explain.IncidentStory;
@@ -26,15 +27,18 @@ import org.alphadelta.node.api.json.ValidatorApi.NamesJson;
 
 /**
  * The routes of {@code adn journal serve}. Each journal has its own {@link BrowsingRoutes}, which
- * the query parameter {@code origin} selects. Three more routes are only for the console.
+ * the query parameter {@code origin} selects. Without it, explanations and verdicts cover all
+ * journals. Three more routes are only for the console.
  *
  * @param journals the journals by name, beginning with the default
+ * @param unopened the names of the journals that could not be opened
  * @param lines their merged events, oldest first; empty for a single journal
  * @param names the names from each source that was given, even if it could not be read
  * @param problems why the merged events are incomplete
  */
 public record MergedRoutes(
     Map<String, ServedJournal> journals,
+    List<String> unopened,
     List<Line> lines,
     List<ValidatorNames> names,
     List<String> problems) {
@@ -57,17 +61,38 @@ public record MergedRoutes(
 
   public List<HttpOperation> endpoints() {
     Map<String, List<HttpOperation>> routes = new LinkedHashMap<>();
-    journals.forEach((name, journal) -> routes.put(name, new BrowsingRoutes(journal).endpoints()));
+    Map<String, Analyses> analyses = new LinkedHashMap<>();
+    journals.forEach(
+        (name, journal) -> {
+          BrowsingRoutes own = new BrowsingRoutes(journal);
+          routes.put(name, own.endpoints());
+          analyses.put(name, own.analyses());
+        });
+    JointAnswers joint = new JointAnswers(analyses, unopened);
+    Map<String, Function<Call, Record>> ofAll =
+        names.size() == 1
+            ? Map.of()
+            : Map.of(
+                BrowsingRoutes.EXPLAIN,
+                call -> joint.pollExplanation(call.pathParam("topic"), call.queryParam("id")),
+                BrowsingRoutes.VERIFY,
+                call -> joint.pollVerification());
     List<HttpOperation> first = routes.values().iterator().next();
     List<HttpOperation> all = new ArrayList<>();
     for (HttpOperation route : first) {
       int index = all.size();
       all.add(
           route
-              .withQuery("origin", "A journal's name. Default: the first.")
+              .withQuery(
+                  "origin",
+                  "A journal's name. Default: all for an explanation or a verdict, else the first.")
               .withHandler(
                   call -> {
                     Optional<String> origin = call.queryParam("origin");
+                    Function<Call, Record> forAll = ofAll.get(route.template());
+                    if (origin.isEmpty() && forAll != null) {
+                      return Answer.ok(forAll.apply(call));
+                    }
                     List<HttpOperation> chosen =
                         origin.isPresent() ? routes.get(origin.get()) : first;
                     return chosen == null

@@ -126,6 +126,7 @@ public interface GovernanceApi {
    *
    * @param inheritsAccounts false if the upgrade drops all balances
    * @param oldCommittee the validators that may vote
+   * @param consequences what follows from an approval, in sentences whose wording may change
    */
   record ChangesJson(
       Hash proposalId,
@@ -133,7 +134,8 @@ public interface GovernanceApi {
       CommitteeJson oldCommittee,
       long oldDeltaMinAlphaBlocks,
       ChainChangesJson alpha,
-      ChainChangesJson delta) {}
+      ChainChangesJson delta,
+      List<String> consequences) {}
 
   /**
    * The parameters of one chain before and after an upgrade.

@@ -80,9 +80,13 @@ public interface JournalViewApi {
       @JsonPropertyDescription("The number of older sentences that are left out.") int omitted) {}
 
   /** A sentence and the ids of the events that it is based on. */
-  record CitedSentenceJson(String text, List<String> events) {
+  record CitedSentenceJson(
+      String text,
+      List<String> events,
+      @JsonPropertyDescription("The name of their journal among several, or else empty.")
+          String origin) {
     public static CitedSentenceJson of(Story.Sentence one) {
-      return new CitedSentenceJson(one.text(), Json.mapList(one.events(), EventId::toString));
+      return new CitedSentenceJson(one.text(), Json.mapList(one.events(), EventId::toString), "");
     }
   }
 
@@ -254,5 +258,10 @@ public interface JournalViewApi {
           String scope,
       List<JournalFindingJson> findings) {}
 
-  record JournalFindingJson(String kind, Optional<String> event, String sentence) {}
+  record JournalFindingJson(
+      String kind,
+      Optional<String> event,
+      String sentence,
+      @JsonPropertyDescription("The name of its journal among several, or else empty.")
+          String origin) {}
 }

@@ -18,6 +18,9 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.api.json.ChainApi.KeyJson;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json.Numeric;
+import org.alphadelta.node.health.Assessment;
+import org.alphadelta.node.health.Judgement;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 
 /**
@@ -41,7 +44,8 @@ public interface NodeApi {
    * @param stalePeers the peers that do not know of the scheduled upgrade, each named by its
    *     validator's address or else by its node key; on the admin port, by its host and port
    * @param evidence the number of stored proofs of misbehaviour
-   * @param conditions what the operator should know or do, the most urgent first; empty if healthy
+   * @param conditions what the operator should know or do, the most urgent first
+   * @param health the node's verdict on itself; empty only from a node of 0.5.0 or earlier
    * @param cluster present only on a machine of a cluster
    */
   record StatusJson(
@@ -64,6 +68,7 @@ public interface NodeApi {
       int evidence,
       List<Address> offenders,
       List<ConditionJson> conditions,
+      Optional<HealthJson> health,
       @JsonInclude(NON_ABSENT) Optional<ClusterHealthJson> cluster) {
     /**
      * Returns the status of the node's current Alpha or Delta chain, or empty if the node has not
@@ -72,6 +77,26 @@ public interface NodeApi {
     public Optional<ChainStatusJson> chain(ChainKind kind) {
       Optional<Hash> hash = pair.map(p -> kind == ChainKind.ALPHA ? p.alpha() : p.delta());
       return chains.stream().filter(c -> hash.equals(Optional.of(c.genesisHash()))).findFirst();
+    }
+  }
+
+  /**
+   * A node's verdict on itself.
+   *
+   * @param level "critical", "warning", "unknown" or "ok"
+   * @param sentence what matters most now
+   * @param proposalId the proposal that the sentence is about
+   * @param signs whether the node has seen recent votes of its validator; empty if that has no duty
+   * @param canSign whether this machine could sign a vote now
+   */
+  record HealthJson(
+      Assessment.HealthLevel level,
+      String sentence,
+      Optional<Hash> proposalId,
+      Optional<Judgement> signs,
+      Optional<Judgement> canSign) {
+    public static HealthJson of(Assessment of) {
+      return new HealthJson(of.health(), of.headline(), of.proposal(), of.signs(), of.canSign());
     }
   }
 
@@ -101,6 +126,7 @@ public interface NodeApi {
    *     node's signature
    * @param tolerates how many more validators may fail, counting only those that sign, or "none"
    * @param concluded whether the chain has produced its last block
+   * @param signs whether this validator signs; empty if it has no duty on the chain
    */
   record ChainStatusJson(
       NetworkId network,
@@ -118,7 +144,8 @@ public interface NodeApi {
       String tolerates,
       GovernorBound governorBound,
       boolean concluded,
-      LivenessJson liveness) {}
+      LivenessJson liveness,
+      Optional<Verdict> signs) {}
 
   /**
    * Whether a chain is making progress. {@code missing} lists the validators from which this node
@@ -159,8 +186,8 @@ public interface NodeApi {
    */
   record ClusterHealthJson(
       String machine,
-      String signs,
-      String redundant,
+      Verdict signs,
+      Verdict redundant,
       String sentence,
       List<MachineHealthJson> machines,
       List<String> singlePointsOfFailure) {}
@@ -178,7 +205,7 @@ public interface NodeApi {
       String sentence,
       Optional<PairJson> pair,
       Optional<Long> alphaHeight,
-      String survivesLoss) {}
+      Verdict survivesLoss) {}
 
   record PeersJson(List<PeerJson> peers) {}
 

@@ -30,6 +30,8 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Status;
+import org.alphadelta.node.health.Assessment;
+import org.alphadelta.node.health.Judgement;
 import org.alphadelta.node.root.NodePhase;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.root.NodeStatus.ChainProgress;
@@ -205,13 +207,7 @@ final class Metrics {
     status
         .identity()
         .map(id -> List.of(labels(network, id)))
-        .ifPresent(
-            own ->
-                all.add(
-                    info(
-                        "adn_validator",
-                        "Identity (first address) of the validator to which this node belongs",
-                        own)));
+        .ifPresent(own -> all.addAll(ofValidator(own, status.assessment())));
     all.add(
         gauge(
             "adn_phase",
@@ -255,6 +251,39 @@ final class Metrics {
             one -> labels(one.getKey()).add("reason", one.getValue().label()),
             one -> one.getKey().disabled().equals(Optional.of(one.getValue())) ? 1 : 0));
     return new MetricSnapshots(all);
+  }
+
+  private static List<MetricSnapshot> ofValidator(List<Labels> own, Assessment now) {
+    return List.of(
+        info(
+            "adn_validator",
+            "Identity (first address) of the validator to which this node belongs",
+            own),
+        verdictGauge(
+            "adn_validator_signs",
+            "1 if the node has seen recent votes of its validator, 0 if that is silent, or NaN if the node saw no voting. Absent without a duty to sign",
+            own.getFirst(),
+            now.signs()),
+        verdictGauge(
+            "adn_machine_can_sign",
+            "1 if this machine knows of no obstacle to signing, 0 if it has one, or NaN if its validator is silent for an unknown reason",
+            own.getFirst(),
+            now.canSign()));
+  }
+
+  private static GaugeSnapshot verdictGauge(
+      String name, String help, Labels labels, Optional<Judgement> judgement) {
+    return gauge(
+        name,
+        help,
+        judgement.stream().toList(),
+        any -> labels,
+        one ->
+            switch (one.verdict()) {
+              case YES -> 1;
+              case NO -> 0;
+              case UNKNOWN -> Double.NaN;
+            });
   }
 
   private static Labels labels(ChainProgress chain) {

@@ -41,6 +41,9 @@ import org.alphadelta.node.api.json.NodeApi.VersionJson;
 import org.alphadelta.node.bootstrap.GenesisSource;
 import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.ClusterHealth;
+import org.alphadelta.node.health.Judgement;
+import org.alphadelta.node.health.MachineState;
+import org.alphadelta.node.health.Verdict;
 import org.alphadelta.node.root.NodePort.Offence;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.protocol.consensus.message.Evidence;
@@ -100,7 +103,8 @@ public final class NodeResponses {
         s.evidence(),
         Json.mapList(s.offenders(), key -> new Address(s.network(), key)),
         conditions(s).conditions(),
-        s.cluster().map(NodeResponses::clusterHealth));
+        Optional.of(NodeApi.HealthJson.of(s.assessment())),
+        cluster(s).health());
   }
 
   static ConditionsJson conditions(NodeStatus s) {
@@ -109,15 +113,28 @@ public final class NodeResponses {
   }
 
   static ClusterJson cluster(NodeStatus status) {
-    return new ClusterJson(status.cluster().map(NodeResponses::clusterHealth));
+    // A validator without a duty signs nothing. Before its chains open, a machine cannot tell.
+    Verdict signs =
+        status
+            .assessment()
+            .signs()
+            .map(Judgement::verdict)
+            .orElse(
+                status
+                        .cluster()
+                        .map(ClusterHealth::ownState)
+                        .equals(Optional.of(MachineState.NO_MEMBER))
+                    ? Verdict.NO
+                    : Verdict.UNKNOWN);
+    return new ClusterJson(status.cluster().map(cluster -> clusterHealth(cluster, signs)));
   }
 
-  private static NodeApi.ClusterHealthJson clusterHealth(ClusterHealth cluster) {
+  private static NodeApi.ClusterHealthJson clusterHealth(ClusterHealth cluster, Verdict signs) {
     return new NodeApi.ClusterHealthJson(
         cluster.self(),
-        cluster.signs().label(),
-        cluster.redundant().label(),
-        cluster.sentence(),
+        signs,
+        cluster.redundant(),
+        cluster.sentence(signs),
         Json.mapList(
             cluster.machines(),
             one ->
@@ -127,7 +144,7 @@ public final class NodeResponses {
                     one.name() + " " + one.state().phrase(),
                     one.pair().map(PairJson::of),
                     one.pair().isPresent() ? Optional.of(one.height()) : Optional.empty(),
-                    cluster.survivesLossOf(one).label())),
+                    cluster.survivesLossOf(one))),
         cluster.singlePointsOfFailure());
   }
 
@@ -148,7 +165,8 @@ public final class NodeResponses {
         ChainApi.formatTolerance(c.quorumMargin()),
         c.governorBound(),
         c.concluded(),
-        liveness(c.pair().network(), c.liveness()));
+        liveness(c.pair().network(), c.liveness()),
+        c.signs());
   }
 
   private static LivenessJson liveness(NetworkId network, Liveness l) {

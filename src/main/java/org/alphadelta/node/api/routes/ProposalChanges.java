@@ -10,10 +10,12 @@ import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.node.api.json.ChainApi.CommitteeJson;
+import org.alphadelta.node.api.json.Consequences;
 import org.alphadelta.node.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.node.api.json.GovernanceApi.ChainChangesJson;
 import org.alphadelta.node.api.json.GovernanceApi.ChangesJson;
 import org.alphadelta.node.api.json.GovernanceApi.TargetChainJson;
+import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
 import org.alphadelta.protocol.genesis.AccountsRoot;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.genesis.GenesisParameters;
@@ -48,13 +50,23 @@ final class ProposalChanges {
     ProposalTerms terms = proposal.terms();
     Function<Genesis, ChainParameters> inForce =
         genesis -> voters.parametersOr(genesis.parameters().chain());
+    CommitteeJson members = CommitteeJson.of(terms.sourceNetwork(), voters);
+    ChainChangesJson ofAlpha =
+        compareChain(Optional.of(alpha).map(inForce), terms.alphaHeader(), terms.alphaParams());
+    var known =
+        new Consequences.Comparison(
+            members.members(),
+            Optional.empty(),
+            Optional.empty(),
+            ofAlpha.target().map(TargetChainJson::parameters));
     return new ChangesJson(
         proposal.id(),
         inherits(terms.alphaHeader()),
-        CommitteeJson.of(terms.sourceNetwork(), voters),
+        members,
         alpha.header().deltaMinAlphaBlocks(),
-        compareChain(Optional.of(alpha).map(inForce), terms.alphaHeader(), terms.alphaParams()),
-        compareChain(delta.map(inForce), terms.deltaHeader(), terms.deltaParams()));
+        ofAlpha,
+        compareChain(delta.map(inForce), terms.deltaHeader(), terms.deltaParams()),
+        new Consequences(TermsJson.of(terms), Optional.of(known), key -> false).sentences());
   }
 
   /** Compares one chain. {@code file} is the parameter file that {@code target} names. */

@@ -11,6 +11,8 @@ public enum Activity implements Labeled {
   WAITING,
   /** The validator takes part in consensus on the next height. */
   VALIDATING,
+  /** The validator is in the next committee, but the node has seen none of its recent votes. */
+  NOT_SIGNING,
   /**
    * The validator is in the next committee, but signs nothing until the chain has passed the
    * watermark that its operator has raised.
@@ -46,6 +48,11 @@ public enum Activity implements Labeled {
       return STALLED;
     }
     return behind ? SYNCING : this;
+  }
+
+  /** Returns {@code NOT_SIGNING} for a validator that should sign and is silent. */
+  public Activity orNotSigning(boolean isSilent) {
+    return this == VALIDATING && isSilent ? NOT_SIGNING : this;
   }
 
   @Override

@@ -22,13 +22,13 @@ import org.alphadelta.protocol.ledger.block.BlockBatch;
  */
 public final class LivenessTracker {
   /** The blocks that a member may miss. */
-  private static final int MISSED_BLOCKS = 10;
+  public static final int MISSED_BLOCKS = 10;
 
   /** The blocks that a member may miss if it sends no messages either. */
   private static final int SILENT_BLOCKS = 3;
 
   /** On a fast chain, a short pause costs many blocks. */
-  private static final long GRACE_MILLIS = 5_000;
+  public static final long GRACE_MILLIS = 5_000;
 
   private record Seen(long height, long millis) {}
 

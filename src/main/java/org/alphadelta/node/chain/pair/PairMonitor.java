@@ -108,7 +108,15 @@ final class PairMonitor {
     summaries
         .computeIfAbsent(now.kind(), kind -> new ChainSummary(nowMillis, head.height()))
         .summarizeIfDue(nowMillis, head.height(), now.round(), now.activity())
-        .ifPresent(minute -> minute.log(head.chain(), now.activity(), head.committee().size()));
+        .ifPresent(
+            minute ->
+                minute.log(
+                    head.chain(),
+                    now.activity()
+                        .orStalledOrSyncing(now.liveness().stalled(), false)
+                        .orNotSigning(
+                            now.liveness().notSigning().stream().anyMatch(environment::holdsKey)),
+                    head.committee().size()));
   }
 
   /**

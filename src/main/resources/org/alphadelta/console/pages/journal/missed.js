@@ -10,18 +10,20 @@ import { eventLink, frame } from './parts.js';
 
 const [MINUTE, HOUR, DAY] = [60_000, 3_600_000, 86_400_000];
 const PERIODS = { '1 h': 1, '12 h': 12, '3 days': 72, '30 days': 720 };
-const STEPS = [10_000, 30_000, ...[1, 2, 5, 15, 30, 60, 120, 180, 360, 720].map((n) => n * MINUTE)];
+const STEPS = [1000, 2000, 5000, 10_000, 30_000, ...[1, 2, 5, 15, 30, 60, 120, 180, 360, 720].map((n) => n * MINUTE)];
 const MAX_TICKS = 5;
 const MAX_HOURS = 24 * 366;
 
-const TONES = { missed: 'bad', stalled: 'warning', observed: 'info' };
+const TONES = { cheated: 'bad', missed: 'warning', stalled: 'warning', observed: 'info' };
 const GAPS = { missed: 'missed', absent: 'absent', 'chain-stalled': 'stalled' };
 const LEGEND = {
-  missed: 'missed heights', stalled: 'no blocks', observed: 'obstacle that the node observed',
+  cheated: 'double signing', missed: 'missed heights',
+  stalled: 'no blocks', observed: 'obstacle that the node observed',
   interrupted: 'interruption', unrecorded: 'not recorded', absent: 'absence that another node saw',
 };
 
-const tone = ({ kind }) => TONES[kind] ?? 'neutral';
+const tone = ({ kind, observations }) =>
+  TONES[observations?.some(({ label }) => label === 'evidence-found') ? 'cheated' : kind] ?? 'neutral';
 const anchor = ({ origin, kind, events, from_millis: from }) =>
   encodeURIComponent([origin, kind, events[0], from].join('-'));
 const address = (hours, until) => href(['journal', 'missed'], { hours, until });
@@ -57,7 +59,7 @@ function choosePeriod(query, { report }) {
   const until = /^[1-9]\d{0,13}$/.test(query.until) ? Number(query.until) : end;
   const wanted = query.hours > 0
     ? Math.min(query.hours, MAX_HOURS) * HOUR : Math.min(until - Math.min(...times), 3 * DAY);
-  const since = Math.max(0, until - Math.max(Math.round(wanted), 1000));
+  const since = Math.max(0, until - Math.max(Math.round(wanted), 3000));
   return { since, until, end, length: until - since };
 }
 
@@ -71,6 +73,8 @@ function page(period, { summary, journals, incidents, omitted }, members) {
   };
   return html`${card('Timeline', html`
       <p>${named(summary)}</p>
+      ${node.status?.cluster ? notice('info', html`This is one machine's journal. To count all the
+        validator's missed heights, run <code>adn journal serve --cluster</code>.`) : nothing}
       ${omitted ? notice('warning', `${format.count(omitted, 'older incident')} did not fit, so the
         lanes are incomplete. Choose a shorter period.`) : nothing}
       ${chart(period, rows)} ${legend(rows)} ${pager(period)}
@@ -120,7 +124,13 @@ function lanes(journals, incidents, members) {
   journals.forEach(lane);
   for (const one of incidents) {
     const target = anchor(one);
-    if (!Object.values(GAPS).includes(one.kind)) add(lane(one), { ...one, label: one.kind, target });
+    const proofs = one.observations.filter(({ label }) => label === 'evidence-found');
+    // The mark is for the offender, and not for the node that has found the proof.
+    proofs.forEach((seen) => seen.validators.forEach((validator) =>
+      add(lane({ validator }), { ...seen, ...seen.span, kind: 'cheated', target })));
+    if (!Object.values(GAPS).includes(one.kind) && proofs.length < one.observations.length) {
+      add(lane(one), { ...one, label: one.kind, target });
+    }
     for (const seen of one.observations.filter(({ label, obstacle }) => obstacle || GAPS[label])) {
       const kind = GAPS[seen.label] ?? 'observed';
       const validator = kind === 'absent' ? seen.validators[0] : null;

@@ -21,9 +21,9 @@ const MAX_CITATIONS = 6;
 const RECENT_PROPOSALS = { stream: 'governor', type: 'proposal-recorded', limit: 6 };
 
 const VERDICTS = {
-  ok: ['good', 'The journal is intact.'],
-  unknown: ['warning', 'Part of the journal could not be checked.'],
-  wrong: ['bad', 'The journal is damaged, or has been changed.'],
+  ok: ['good', 'The journal is intact.', 'All journals are intact.'],
+  unknown: ['warning', 'Part of the journal could not be checked.', 'Not all could be checked.'],
+  wrong: ['bad', 'The journal is damaged, or has been changed.', 'A journal is damaged, or has been changed.'],
 };
 
 /** Shows the sentences about `topic`, each with the events that support it. */
@@ -38,10 +38,11 @@ export function openExplanation(view, topic) {
   let recorded = topic === 'upgrade' || topic === 'proposal' ? null : [];
   const askAgain = view.live(['journal'], async () => {
     try {
-      const answer = await get(route`/v1/journal/explain/${topic}`, { id });
+      const answer = await get(route`/v1/journal/explain/${topic}`, { id, origin: null });
       if (answer.state === 'running') askAgain();
       recorded ??= (await get('/v1/journal/events', RECENT_PROPOSALS)).events;
-      const damage = node.mode === 'journal' ? problems(await get('/v1/journal')) : nothing;
+      const opened = node.origins.length ? node.sources : node.mode === 'journal' && await get('/v1/journal');
+      const damage = opened ? problems(opened) : nothing;
       return page(html`${damage} ${otherProposals(topic, recorded)} ${story(topic, answer)}`);
     } catch (error) {
       if (error.status !== 400 && error.status !== 404) throw error;
@@ -82,7 +83,8 @@ function story(topic, { state, sentences, omitted }) {
   if (sentences.length === 0) {
     return state === 'running' ? loading('the whole journal') : empty(TOPICS.get(topic)[2]);
   }
-  const line = ({ text, events }) => html`<li>${named(text)} ${citations(events)}</li>`;
+  const line = ({ text, events, origin }) =>
+    html`<li>${source(origin)} ${named(text)} ${citations(events, origin)}</li>`;
   return html`${omitted > 0
       ? html`<p class="muted"><code>adn journal explain</code> also prints
           ${format.count(omitted, 'older sentence')}.</p>`
@@ -90,9 +92,14 @@ function story(topic, { state, sentences, omitted }) {
     <ol class="journal-story">${sentences.map(line)}</ol>`;
 }
 
+/** Names the journal that says something, if several are served. */
+function source(origin) {
+  return origin ? html`<strong>${foreign(origin)}:</strong>` : nothing;
+}
+
 /** A sentence about the votes of a large committee cites one event for each member. */
-function citations(events) {
-  const links = events.map((event) => html`${eventLink(event)} `);
+function citations(events, origin) {
+  const links = events.map((event) => html`${eventLink(event, origin)} `);
   if (events.length <= MAX_CITATIONS) return links;
   return html`<details>
     <summary class="small muted">${format.count(events.length, 'event')}</summary>${links}
@@ -109,7 +116,7 @@ export function openVerification(view) {
   };
   view.show(frame('Integrity', loading('the result')));
   const askAgain = view.live([], async () => {
-    if (isWanted) answer = await get('/v1/journal/verification');
+    if (isWanted) answer = await get('/v1/journal/verification', { origin: null });
     isWanted = answer.state === 'running';
     if (isWanted) askAgain();
     return frame('Integrity', verification(answer, checkAgain));
@@ -128,17 +135,17 @@ function verification({ state, read, result }, checkAgain) {
 }
 
 function verdict(result) {
-  const [tone, text] = VERDICTS[result.verdict] ?? VERDICTS.unknown;
+  const [tone, ofOne, ofAll] = VERDICTS[result.verdict] ?? VERDICTS.unknown;
   return notice(tone, html`
-    <strong class="journal-lead" data-verdict=${result.verdict}>${text}</strong>
+    <strong class="journal-lead" data-verdict=${result.verdict}>${node.origins.length ? ofAll : ofOne}</strong>
     <div>Checked ${format.count(result.events, 'event')}
-      in ${format.count(result.streams, 'stream')} at ${format.time(result.time_millis)}.</div>`);
+      in ${node.origins.length ? foreign(node.origins.join(', ')) : format.count(result.streams, 'stream')} at ${format.time(result.time_millis)}.</div>`);
 }
 
 function findings(list) {
-  const line = ({ kind, sentence: text, event }) => html`<li>
+  const line = ({ kind, sentence: text, event, origin }) => html`<li>
     ${badge(format.label(kind), kind === 'unknown' ? 'warning' : 'bad')}
-    ${event ? eventLink(event) : nothing}
+    ${source(origin)} ${event ? eventLink(event, origin) : nothing}
     ${foreign(text.replace(event ? `${kind} ${event}: ` : `${kind} `, ''))}</li>`;
   return html`<ol class="journal-story">${list.map(line)}</ol>
     <p class="muted">Copy the home directory before you change anything in it.

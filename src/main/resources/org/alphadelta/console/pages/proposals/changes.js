@@ -2,11 +2,10 @@
 // (UpgradeChanges and Parameter). A row is {name, before, after, differs}.
 import { html, nothing } from '../../lit.js';
 import * as format from '../../format.js';
-import { card, id, notice, table } from '../../ui.js';
+import { card, id, named, notice, table } from '../../ui.js';
 import { KINDS, whole } from '../chain/chains.js';
 
 const UNKNOWN = 'unknown';
-const [SWITCH_MILLIS, LOST_ROUND_MILLIS, QUICK_BLOCKS] = [4000, 2000, 100];
 const [MINUTE, HOUR, DAY] = [60, 3600, 86_400];
 
 /** The names of the parameters whose keys do not explain themselves. */
@@ -36,8 +35,8 @@ export function changesCard(review) {
     ${isKnown ? nothing : whyUnknown(review.changes)}
     ${others.length < rows.length ? differences(rows)
       : html`<p>The members ${isKnown ? 'and the parameters' : ''} stay the same.</p>`}
-    ${review.changes.inherits_accounts ? html`<p>All accounts keep their balances.</p>` : nothing}
-    ${consequences(review)}
+    <h3>If it is approved</h3>
+    <ul>${review.changes.consequences.map((text) => html`<li>${named(text)}</li>`)}</ul>
     <details>
       <summary>${isKnown ? 'Unchanged' : 'Unchanged or unknown'} (${others.length})</summary>
       ${table('Unchanged', COLUMNS, others)}
@@ -54,21 +53,6 @@ export function parameterRows({ old, new: next }) {
 /** Shows the rows that differ, old against new. */
 export function differences(rows) {
   return html`<div class="differs">${table('Changes', COLUMNS, rows.filter((one) => one.differs))}</div>`;
-}
-
-/** Follows Consequences, which the commands print. */
-function consequences({ proposal, changes }) {
-  const { source_network: from, target_network: to, delta_min_alpha_blocks: gate } = proposal;
-  const interval = changes.alpha.new?.parameters.block_interval_millis;
-  const usual = SWITCH_MILLIS + Math.max(0, gate - QUICK_BLOCKS) * interval;
-  const pause = interval ? `: for about ${format.duration(usual)}, or up to
-    ${format.duration(usual + gate * LOST_ROUND_MILLIS)} if validators are absent or slow` : '';
-  return html`<p>Alpha pauses for a few seconds. Delta pauses until the new Alpha has
-      ${format.count(gate, 'block')}${pause}.</p>
-    ${from === to ? nothing : html`<p>Every address changes to the form of ${to}.</p>`}
-    ${to === 'mainnet' ? notice('warning', html`<strong>This genesis is final:</strong> mainnet can
-      never be upgraded. The node's process exits with code 20, and the mainnet build continues.
-      All named admin tokens end.`) : nothing}`;
 }
 
 function howToVerify(proposal) {

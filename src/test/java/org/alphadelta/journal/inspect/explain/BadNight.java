@@ -135,6 +135,11 @@ public final class BadNight {
             Optional.empty()));
   }
 
+  /** The node finds proof that another validator has signed twice. */
+  public BadNight findsEvidence(long second, int offender) {
+    return condition("evidence-found", second, second + 1, "why", offender);
+  }
+
   public BadNight absent(long first, long last) {
     return at(
         last,

@@ -50,6 +50,7 @@ import org.alphadelta.chaos.check.node.NoFalseAlarm;
 import org.alphadelta.chaos.check.node.NoHiddenFailure;
 import org.alphadelta.chaos.check.node.TrueConditions;
 import org.alphadelta.chaos.check.node.TrueJournal;
+import org.alphadelta.chaos.check.node.TrueVerdicts;
 import org.alphadelta.chaos.check.payments.CreditedOnce;
 import org.alphadelta.chaos.check.payments.CreditsConserved;
 import org.alphadelta.chaos.check.payments.MalformedRefused;
@@ -188,6 +189,7 @@ public final class Checker implements Consumer<Entry> {
         new MinBlockInterval(),
         OperationsSucceed.forRuleCompliance(),
         new TrueJournal(),
+        new TrueVerdicts(),
         new TransfersFinal(),
         new OrdersPaid(),
         governance.turnoutProperty(),

@@ -1,4 +1,4 @@
-package org.alphadelta.cli.proposal;
+package org.alphadelta.node.api.json;
 
 import static com.google.common.base.Strings.lenientFormat;
 
@@ -6,15 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.alphadelta.cli.genesis.UpgradeChanges;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.node.api.json.ChainApi.MemberJson;
+import org.alphadelta.node.api.json.GenesisApi.ParametersJson;
 import org.alphadelta.node.api.json.GovernanceApi.TermsJson;
-import org.alphadelta.operator.proposal.PairSummary;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.protocol.governance.Progression;
 
@@ -25,7 +24,20 @@ import org.alphadelta.protocol.governance.Progression;
  * @param isOwn tests whether a key is that of the reader's validator
  */
 public record Consequences(
-    TermsJson terms, Optional<UpgradeChanges> changes, Predicate<PublicKey> isOwn) {
+    TermsJson terms, Optional<Comparison> changes, Predicate<PublicKey> isOwn) {
+  /**
+   * What is known beyond the terms. An empty value is unknown.
+   *
+   * @param members those of the source chains
+   * @param alphaSupply the credits on the source Alpha
+   * @param target the parameters of the new Alpha
+   */
+  public record Comparison(
+      List<MemberJson> members,
+      Optional<Long> alphaSupply,
+      Optional<Long> deltaSupply,
+      Optional<ParametersJson> target) {}
+
   /** About the time in which four validators opened the new chains, on a busy machine. */
   private static final long SWITCH_MILLIS = 4_000;
 
@@ -42,10 +54,10 @@ public record Consequences(
     return lines;
   }
 
-  List<String> sentences() {
+  public List<String> sentences() {
     List<String> all = new ArrayList<>();
     all.add("Validators that voted Yes leave the old chains for good. All others stay on them.");
-    changes.ifPresent(known -> all.addAll(describeMembers(known.source().members())));
+    changes.ifPresent(known -> all.addAll(describeMembers(known.members())));
     all.add(describeBalances());
     if (terms.sourceNetwork() != terms.targetNetwork()) {
       all.add(describeAddresses());
@@ -64,7 +76,7 @@ public record Consequences(
     return all;
   }
 
-  static boolean isFinal(TermsJson terms) {
+  public static boolean isFinal(TermsJson terms) {
     return Progression.isNeverUpgraded(terms.targetNetwork());
   }
 
@@ -87,7 +99,7 @@ public record Consequences(
   }
 
   private String describeBalances() {
-    if (ProposalReview.dropsBalances(terms)) {
+    if (!terms.alphaHeader().stateRoot().equals(GenesisHeader.INHERITED)) {
       return "All balances are dropped. The new chains have only the accounts that their genesis lists.";
     }
     if (terms.sourceNetwork() == terms.targetNetwork()) {
@@ -97,16 +109,16 @@ public record Consequences(
         "Every account keeps its balance, so all %s credits become %s credits%s.",
         terms.sourceNetwork(),
         terms.targetNetwork(),
-        changes.flatMap(known -> describeSupply(known.source())).orElse(""));
+        changes.flatMap(Consequences::describeSupply).orElse(""));
   }
 
-  private static Optional<String> describeSupply(PairSummary pair) {
-    return pair.alpha()
-        .supply()
+  private static Optional<String> describeSupply(Comparison known) {
+    return known
+        .alphaSupply()
         .flatMap(
             alpha ->
-                pair.delta()
-                    .supply()
+                known
+                    .deltaSupply()
                     .map(
                         delta ->
                             lenientFormat(
@@ -141,7 +153,7 @@ public record Consequences(
     long paced = Math.max(0, blocks - GenesisHeader.MAX_QUICK_BLOCKS);
     Optional<Double> usualMillis =
         changes
-            .flatMap(known -> known.target().alpha().parameters())
+            .flatMap(Comparison::target)
             .map(alpha -> SWITCH_MILLIS + (double) paced * alpha.blockIntervalMillis());
     return lenientFormat(
         "Alpha pauses for a few seconds. Delta pauses until the new Alpha has %s%s.",

@@ -1,0 +1,109 @@
+package org.alphadelta.node.api.journal;
+
+import com.google.common.collect.Maps;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.alphadelta.core.Hash;
+import org.alphadelta.journal.inspect.explain.UpgradeRecord;
+import org.alphadelta.journal.inspect.explain.UpgradeRecord.Stage;
+import org.alphadelta.journal.inspect.explain.UpgradeRecords;
+import org.alphadelta.journal.inspect.explain.UpgradeSteps;
+import org.alphadelta.journal.inspect.read.JournalHistory;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.api.json.TimelineApi.OutlineJson;
+import org.alphadelta.node.api.json.TimelineApi.StepJson;
+import org.alphadelta.node.api.json.TimelineApi.TimelineJson;
+import org.alphadelta.node.api.json.TimelineApi.UpgradeStoryJson;
+import org.alphadelta.node.root.NodeStatus;
+import org.alphadelta.protocol.governance.ProposalStatus;
+
+/** Joins a journal's upgrades with what its node knows now, and chooses the one to show. */
+final class UpgradeTimelines {
+  private final ServedJournal journal;
+  private final WholeReads.Task<UpgradeRecords> task;
+
+  UpgradeTimelines(ServedJournal journal, WholeReads reads) {
+    this.journal = journal;
+    this.task = reads.new Task<>(records -> UpgradeRecords.read(records, journal.codecs()));
+  }
+
+  /** {@code digits} are the beginning of a proposal's id, in lower case. */
+  TimelineJson poll(Optional<String> digits) {
+    Map<String, Long> ends = Maps.filterKeys(journal.lastSequences(), UpgradeRecords::dependsOn);
+    WholeReads.Progress<UpgradeRecords> progress =
+        task.pollAndRerunIfOutdated(
+            found -> Maps.filterKeys(found.ends(), UpgradeRecords::dependsOn).equals(ends));
+    if (progress.result().isEmpty()) {
+      return new TimelineJson(progress.state(), List.of(), Optional.empty(), Optional.empty());
+    }
+    UpgradeRecords records = progress.result().get().value();
+    List<String> warnings = new ArrayList<>();
+    if (records.countUnreadable() > 0) {
+      warnings.add("Some events cannot be read, so steps may be missing.");
+    }
+    if (journal.problems().contains(JournalHistory.MISSING.sentence())) {
+      warnings.add("Steps are not shown, because " + JournalHistory.MISSING.what() + ".");
+    }
+    Optional<NodeStatus> status = journal.status();
+    List<UpgradeRecord> all = records.newestFirst(journal.certificates());
+    List<Hash> open = status.map(now -> now.assessment().openProposals()).orElse(List.of());
+    return new TimelineJson(
+        progress.state(),
+        warnings,
+        Optional.of(Json.mapList(all, OutlineJson::of)),
+        all.stream()
+            .filter(one -> one.id().hex().startsWith(digits.orElse("")))
+            .min(byUrgency(open))
+            .map(one -> tell(one, status)));
+  }
+
+  /**
+   * A swap comes first, then the open proposals in the node's order, then upgrades, then failures.
+   */
+  private static Comparator<UpgradeRecord> byUrgency(List<Hash> open) {
+    return Comparator.comparingInt(
+            (UpgradeRecord one) ->
+                switch (one.stage()) {
+                  case BLOCKED, SWAPPING, OPEN -> one.outcome() == ProposalStatus.APPROVED ? 0 : 1;
+                  case COMPLETED, HANDED_OVER, STAYED, JOINED -> 2;
+                  case REJECTED, WITHDRAWN, LAPSED -> 3;
+                })
+        .thenComparingInt(one -> open.contains(one.id()) ? open.indexOf(one.id()) : open.size());
+  }
+
+  private static UpgradeStoryJson tell(UpgradeRecord upgrade, Optional<NodeStatus> status) {
+    long height =
+        status.stream()
+            .flatMap(now -> now.chains().stream())
+            .filter(chain -> upgrade.sourceHash().equals(Optional.of(chain.genesis())))
+            .mapToLong(NodeStatus.ChainProgress::height)
+            .findFirst()
+            .orElse(0);
+    String past =
+        upgrade.verdict().text()
+            + upgrade.describeDuration().map(one -> " " + one.text()).orElse("");
+    return new UpgradeStoryJson(
+        OutlineJson.of(upgrade),
+        upgrade.outcome(),
+        upgrade.sourceHash(),
+        upgrade.targetHash(),
+        status.flatMap(now -> describeProspect(upgrade, now)).orElse(past),
+        upgrade.stage() == Stage.BLOCKED
+            ? upgrade.findObstacle().map(UpgradeRecord.Entry::sentence)
+            : Optional.empty(),
+        upgrade.countStayers(),
+        Json.mapList(UpgradeSteps.of(upgrade, height), StepJson::of));
+  }
+
+  /** An open proposal gets the sentence of its condition, which has the deadlines. */
+  private static Optional<String> describeProspect(UpgradeRecord upgrade, NodeStatus status) {
+    return status.conditions().stream()
+        .filter(one -> one.subject().equals(upgrade.id().hex()))
+        .filter(one -> one.number("voting_ends_height").isPresent())
+        .map(one -> "The " + one.sentence() + ".")
+        .findFirst();
+  }
+}
