@@ -50,9 +50,9 @@ final class ConditionsPage {
       | can sign | `adn_machine_can_sign` | this machine lacks its key, its signer or etcd, is refused, or hangs |
 
       "Signs" follows the votes that this node and its siblings have seen, because a commit certificate leaves out distant validators.
-      It is `unknown` while the node sees no voting: just after a start, when it is cut off, or when it has voted and a stalled chain waits for others.
+      It is `unknown` while the node sees no voting: just after a start, when it is cut off, or while it catches up.
 
-      The health is `critical` as soon as a verdict is `no`, even before a condition has started.
+      The health is `critical` as soon as a verdict is `no`, even before a condition has started, and `adn status` then exits with 3. While the node catches up, it is `warning`.
 
       ## Conditions in the status
 

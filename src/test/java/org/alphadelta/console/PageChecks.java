@@ -1,7 +1,5 @@
 package org.alphadelta.console;
 
-import java.util.regex.Pattern;
-
 /**
  * The assertions about one page of the console. {@link ConsoleIT} lists the implementations, and
  * calls these methods in the order in which they are declared. Override those that the page needs.
@@ -19,9 +17,6 @@ import java.util.regex.Pattern;
  * <p>After each call the test fails if the browser has logged an error or asked another origin.
  */
 interface PageChecks {
-  /** A waiting time from the measured pace. By the scene's block interval, it would be days. */
-  Pattern MEASURED_WAIT = Pattern.compile("blocks, about \\d+ (second|minute)");
-
   /**
    * Generation 0 runs both chains. {@link ConsoleScene#transfer} is in a block. No proposal exists.
    */

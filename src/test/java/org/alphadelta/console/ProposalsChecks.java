@@ -40,7 +40,7 @@ final class ProposalsChecks implements PageChecks {
     assertThat(silent.locator("code"))
         .hasAttribute("title", scene.movers().getLast().address().toString());
     assertThat(tab.main()).containsText("3 of 4 voted, 2 ready");
-    assertThat(tab.main().locator("#outlook")).containsText(MEASURED_WAIT);
+    assertThat(tab.main().locator("#outlook")).containsText("voting ends at height");
     assertSplit(tab, "3 members, 2 of them committed", "2 members");
     assertChangesAreThoseOfTheCommand(scene, tab);
     tab.main().locator("summary").click();

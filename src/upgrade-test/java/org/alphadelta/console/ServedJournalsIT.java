@@ -34,7 +34,12 @@ class ServedJournalsIT {
   void theTimelineSaysWhatEachNodeDidAndWhen() throws Exception {
     try (Chromium browser = new Chromium(false);
         ServedHome served =
-            serve(Map.of("late", JournalBook.followedLate(), "full", JournalBook.blocked()))) {
+            serve(
+                Map.of(
+                    "late",
+                    JournalBook.followedLate(),
+                    "full",
+                    JournalBook.blockedWhileTheSourceCloses()))) {
       Tab tab = browser.newTab().open(served.url().replace("#/journal", "?origin=late#/timeline"));
       assertThat(tab.main().locator(".timeline-summary"))
           .containsText("command, and finished 4 min");

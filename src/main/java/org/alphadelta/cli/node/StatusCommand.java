@@ -51,7 +51,7 @@ import picocli.CommandLine.Option;
     name = "status",
     description =
         "Show the status of a node: what is wrong and what to do, its chains, peers and upgrades. "
-            + "Exits with 3 if a condition is critical or the validator does not sign, with 4 if the node runs no chains yet, and with 5 if it is stopped or does not answer.",
+            + "Exits with 3 if its health is critical, with 4 if the node runs no chains yet, and with 5 if it is stopped or does not answer.",
     footer = {"  adn status --home node1", "  adn status --node http://127.0.0.1:4180 --watch"})
 public final class StatusCommand extends AdnCommand {
 

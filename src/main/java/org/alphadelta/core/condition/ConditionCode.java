@@ -127,7 +127,7 @@ public enum ConditionCode implements Labeled {
       "Run 'adn signer status', and check this machine's load, clock and peers."),
   NO_RECENT_VOTE(
       CRITICAL,
-      0,
+      3,
       3,
       "not-signing.md",
       "This validator is in the committee and knows of nothing that keeps it from signing, but has voted on none of the last 10 blocks, and not for 5 s.",

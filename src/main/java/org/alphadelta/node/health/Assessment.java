@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.condition.Condition;
@@ -68,10 +67,16 @@ public record Assessment(
         .sorted(Comparator.comparing(Condition::severity).thenComparing(byPrecedence(facts)))
         .forEach(one -> all.add(toNews(facts, one, conditions)));
     // A condition starts only after a delay, in which the node must not look healthy.
-    Stream.of(canSign, signs)
-        .flatMap(Optional::stream)
+    canSign
         .filter(one -> one.verdict() == Verdict.NO)
-        .forEach(one -> all.add(new News(HealthLevel.CRITICAL, one.sentence())));
+        .ifPresent(one -> all.add(new News(HealthLevel.CRITICAL, one.sentence())));
+    boolean isCatchingUp =
+        facts.chains().stream()
+            .anyMatch(chain -> chain.freshness().isBehind(chain.clockAheadMillis()));
+    HealthLevel ifSilent = isCatchingUp ? HealthLevel.WARNING : HealthLevel.CRITICAL;
+    signs
+        .filter(one -> one.verdict() == Verdict.NO)
+        .ifPresent(one -> all.add(new News(ifSilent, one.sentence())));
     facts
         .cluster()
         .flatMap(ClusterHealth::describeLosses)

@@ -348,7 +348,7 @@ final class ChainRules {
         SigningRules.isConnectedToQuorum(facts, chain)
             ? "; it is connected to enough validators"
             : "; it is connected to too few validators, and only downloads the final blocks";
-    return SigningRules.judgeOwnView(facts, chain)
+    return SigningRules.judgeValidator(facts, chain)
         .filter(own -> own.verdict() == Verdict.NO)
         .map(
             own ->

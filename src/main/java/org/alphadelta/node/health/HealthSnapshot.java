@@ -121,9 +121,9 @@ public record HealthSnapshot(
    * This validator's signatures on a chain.
    *
    * @param signedHeight the newest height whose commit certificate has its precommit, or 0
-   * @param votedHeight the newest height at which this process or its signer has voted, and at
-   *     least the height after which its key joined. Certificates leave out the slowest validators,
-   *     although they vote.
+   * @param votedHeight the newest height at which this process or its signer has voted.
+   *     Certificates leave out the slowest validators, although they vote.
+   * @param joinedHeight the height after which its key joined the committee
    * @param withheldHeight the last height at which a raised watermark forbids signing, or 0
    * @param missingKey its key in the committee, if that key's file is gone
    * @param disabled why it never signs on this chain again, if so
@@ -131,6 +131,7 @@ public record HealthSnapshot(
   public record Signing(
       long signedHeight,
       long votedHeight,
+      long joinedHeight,
       long withheldHeight,
       Optional<PublicKey> missingKey,
       Optional<DisabledReason> disabled,

@@ -44,13 +44,15 @@ final class SigningRules {
   }
 
   private static Judgement judgeWhileBlocksCome(HealthSnapshot facts, Chain chain, Signing own) {
-    long missed = chain.height() + chain.catchUp().blocks() - own.newestVotedHeight();
+    // Peers can claim any height, so theirs counts only if this node's blocks are old.
+    long lag = chain.freshness().isBehind(chain.clockAheadMillis()) ? chain.catchUp().blocks() : 0;
+    long missed = chain.height() + lag - Math.max(own.newestVotedHeight(), own.joinedHeight());
     boolean isLongQuiet = own.seen().quietMillis() >= LivenessTracker.GRACE_MILLIS;
     if (hasJustVoted(own)) {
       return hasVoted(chain, own);
     }
     if (missed >= LivenessTracker.MISSED_BLOCKS && isLongQuiet) {
-      return mayMissSiblingsVotes(facts, chain, missed)
+      return mayMissSiblingsVotes(facts, chain)
           ? Judgement.unknown("this machine does not see the voting on " + chain.name())
           : Judgement.no(
               lenientFormat(
@@ -58,7 +60,10 @@ final class SigningRules {
                   missed, chain.name()));
     }
     // On a slow chain, a vote counts until more blocks come, if this node would learn of those.
-    return isLongQuiet && isCurrent(chain) && hearsQuorum(facts, chain)
+    return isLongQuiet
+            && own.newestVotedHeight() > own.joinedHeight()
+            && isCurrent(chain)
+            && hearsQuorum(facts, chain)
         ? hasVoted(chain, own)
         : Judgement.unknown("this node has seen no recent voting on " + chain.name());
   }
@@ -68,9 +73,10 @@ final class SigningRules {
    * that sibling's votes only from the blocks, for certain when the validator has had its turn to
    * propose.
    */
-  private static boolean mayMissSiblingsVotes(HealthSnapshot facts, Chain chain, long missed) {
+  private static boolean mayMissSiblingsVotes(HealthSnapshot facts, Chain chain) {
     return facts.cluster().filter(ClusterHealth::hasSiblingOfUnknownState).isPresent()
-        && (!isCurrent(chain) || missed < 2L * chain.committee().size());
+        && (!isCurrent(chain)
+            || facts.self().filter(chain.liveness().notSigning()::contains).isEmpty());
   }
 
   private static Judgement judgeDuringStall(HealthSnapshot facts, Chain chain, Signing own) {
@@ -78,18 +84,30 @@ final class SigningRules {
     if (hasJustVoted(own)) {
       return Judgement.yes(stall + ", and this validator votes there");
     }
-    boolean isAlone =
-        facts.cluster().filter(ClusterHealth::hearsNoSibling).isPresent()
-            && chain.liveness().countOnline() <= 1;
-    if (isAlone) {
-      return Judgement.unknown("this machine hears neither its siblings nor another validator");
+    int online = chain.liveness().countOnline();
+    int size = chain.committee().size();
+    boolean isCutOff =
+        facts
+            .cluster()
+            .filter(ClusterHealth::hasSiblingOfUnknownState)
+            .filter(
+                cluster ->
+                    !Quorum.isConsensusQuorum(online, size)
+                        || (online == 1 && cluster.hearsNoSibling()))
+            .isPresent();
+    if (isCutOff) {
+      return Judgement.unknown("this machine may be cut off, while a sibling signs");
     }
-    boolean isAwaited =
-        own.newestVotedHeight() <= chain.height()
-            || facts.self().filter(chain.liveness().notVoting()::contains).isPresent();
-    return isAwaited
-        ? Judgement.no(stall + ", and lacks this validator's vote")
-        : Judgement.unknown(stall + ", where this validator has voted and waits for others");
+    if (own.newestVotedHeight() <= chain.height()
+        || facts.self().filter(chain.liveness().notVoting()::contains).isPresent()) {
+      return Judgement.no(stall + ", and lacks this validator's vote");
+    }
+    boolean mayGoOnElsewhere =
+        chain.catchUp().blocks() > 0 || Quorum.isConsensusQuorum(size - online, size);
+    return mayGoOnElsewhere
+        ? Judgement.unknown(
+            "this node sees no voting on " + chain.name() + ", which may go on without it")
+        : Judgement.yes(stall + ", where this validator has voted and waits for others");
   }
 
   private static boolean hasJustVoted(Signing own) {

@@ -37,8 +37,8 @@
  * <h2>Verdicts</h2>
  *
  * <p>{@code SigningRules} judges from the votes that were seen whether the validator signs. A
- * machine's state and the condition {@code no-recent-vote} use only its own view, so that siblings
- * cannot confirm each other in a circle. {@code Assessment} does not wait for a condition's delay.
+ * machine's state uses only its own view, so that siblings cannot confirm each other in a circle.
+ * {@code Assessment} does not wait for a condition's delay.
  *
  * <h2>Missed heights</h2>
  *

@@ -120,7 +120,9 @@ public final class SignatureTally {
       }
       recordVote(sender, message.height());
       // At its first height, a process resends what an earlier one has signed, however long ago.
-      if (self.equals(Optional.of(sender)) && message.height() > firstHeight) {
+      if (self.equals(Optional.of(sender))
+          && message.height() > firstHeight
+          && message.height() <= height + 1) {
         metrics.recentVotes().recordOwn(chain, new OwnMessage.OfVote(signed).position());
       }
     }

@@ -173,7 +173,8 @@ final class NodeFacts {
     long joined = chain.view().head().committees().heightBeforeJoining(self);
     return new HealthSnapshot.Signing(
         chain.view().signedHeight(),
-        Math.max(Math.max(chain.votedHeight(), joined), remoteSignerWatermarkHeight(chain)),
+        Math.max(chain.votedHeight(), remoteSignerWatermarkHeight(chain)),
+        joined,
         chain.withheldHeight(),
         keys.flatMap(own -> own.get(self))
             .filter(MissingKey.class::isInstance)

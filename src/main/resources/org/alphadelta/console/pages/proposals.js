@@ -8,7 +8,6 @@ import {
 import { get, node } from '../api.js';
 import { accountLink, blockLink, pairName, whole, within } from './chain/chains.js';
 import { parameterCard } from './chain/committee.js';
-import { distance } from './chain/pace.js';
 import { changesCard } from './proposals/changes.js';
 import { ProposalReader } from './proposals/reader.js';
 import { rulesCard, splitCard, tallyCard, votersCard } from './proposals/votes.js';
@@ -29,11 +28,10 @@ export default function open(view) {
 async function showAll(reader, skip) {
   const [pages, parameters, upgrades, changes] = await Promise.all(
     [reader.pages(skip), reader.parameterPages(), reader.unstoredUpgrades(), openChanges()]);
-  const pace = await reader.paceOf(pages);
   const lead = 'Validators vote on proposals to replace both chains, or to change their parameters.';
   return html`${heading('Proposals', lead)}
     ${changes} ${parameters.map(parameterCard)}
-    ${pages.length ? pages.map((page) => generationCard(page, pace)) : empty(whyNoChain())}
+    ${pages.length ? pages.map(generationCard) : empty(whyNoChain())}
     ${upgrades.length ? unstoredCard(upgrades) : nothing}`;
 }
 
@@ -52,7 +50,7 @@ function whyNoChain() {
     : 'This node has not opened Alpha yet. Its proposals will appear here by themselves.';
 }
 
-function generationCard({ chain, proposals, next_skip: skip }, pace) {
+function generationCard({ chain, proposals, next_skip: skip }) {
   const name = format.label(pairName(chain));
   const none = chain.network === 'mainnet'
     ? 'Mainnet cannot be upgraded. The page of the validators shows its votes on members.'
@@ -64,7 +62,7 @@ function generationCard({ chain, proposals, next_skip: skip }, pace) {
   </p>`;
   return card(
     name,
-    html`${rows.length ? table(name, columns(chain, pace), rows, (row) => row.proposal_id) : empty(none)}
+    html`${rows.length ? table(name, columns(chain), rows, (row) => row.proposal_id) : empty(none)}
       ${skip ? older : nothing}`,
     html`<span class="muted small">${state} at height ${format.number(chain.height)}</span>`,
   );
@@ -75,12 +73,7 @@ function openThenNewest(one, other) {
     || Number(BigInt(other.created_at_height) - BigInt(one.created_at_height));
 }
 
-function columns(chain, pace) {
-  const deadline = (title, field) => ({ title, class: 'numeric', cell: (row) => {
-    const blocks = row.status === 'open' && pace?.paceMillis ? row[field] - chain.height : 0;
-    return html`${format.number(row[field])} ${blocks > 0 ? html`<div class="muted small">
-      in about ${format.duration(blocks * pace.paceMillis)}</div>` : nothing}`;
-  } });
+function columns(chain) {
   const link = (row) => id(row.proposal_id, within(chain, ['proposals', row.proposal_id]));
   const votes = (row) =>
     `${format.count(row.governor_yes, 'governor')}, ${row.public_yes} public`;
@@ -91,8 +84,8 @@ function columns(chain, pace) {
     { title: 'Upgrade to', class: 'wide-only', cell: targetName },
     { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
     { title: 'Yes votes', class: 'wide-only', cell: votes },
-    { ...deadline('Voting ends', 'voting_ends_height'), class: 'numeric wide-only' },
-    deadline('Activation', 'activation_height'),
+    { ...heightColumn('Voting ends', 'voting_ends_height'), class: 'numeric wide-only' },
+    heightColumn('Activation', 'activation_height'),
   ];
 }
 
@@ -162,46 +155,17 @@ function timelineLink(proposalId) {
   return html`<a class="button" href=${href(['timeline', proposalId])}>Show the timeline</a>`;
 }
 
-/** Says how the proposal ended, or what happens next. */
-function outlook(review) {
-  const { tally } = review;
-  const activation = `height ${format.number(tally.activation_height)}`;
-  const [tone, sentence] = {
-    approved: ['good', `Approved: every rule was met at ${activation}.`],
-    rejected: ['neutral', `Rejected: not every rule was met at ${activation}.`],
-    withdrawn: ['neutral', 'Its proposer withdrew this proposal.'],
-    lapsed: ['neutral', 'This proposal lapsed, because another upgrade or a validator change was approved first.'],
-  }[tally.status] ?? openOutlook(review);
-  return html`<div id="outlook">${notice(tone, sentence)}</div>`;
-}
-
-function openOutlook(review) {
-  const { tally } = review;
-  const votingLeft = ahead(review, tally.voting_ends_height);
-  const voting = votingLeft ? `Voting ends in ${votingLeft}.` : 'Voting has ended.';
-  const decision = `The chain decides in ${ahead(review, tally.activation_height)}.`;
-  if (!tally.can_still_pass) return ['warning', `This proposal can no longer pass. ${decision}`];
-  const unmet = tally.rules.filter((rule) => !rule.ok).length;
-  const rules = unmet
-    ? `It can still pass, with ${format.count(unmet, 'rule')} not met yet.`
-    : 'Every rule is met.';
-  return ['info', `${voting} ${rules} ${decision}`];
-}
-
-/** Says how far away a height of an open proposal is, or returns null if it is not ahead. */
-function ahead({ tally, pace }, height) {
-  const blocks = BigInt(height) - BigInt(tally.height);
-  if (tally.status !== 'open' || blocks <= 0n) return null;
-  return distance(blocks, pace?.paceMillis);
+/** An open proposal is one of the node's conditions. The timeline tells how it has ended. */
+function outlook({ tally }) {
+  const open = node.status.conditions.find(({ code, subject }) =>
+    subject === tally.proposal_id && ['vote-needed', 'proposal-open'].includes(code));
+  const tone = tally.can_still_pass ? 'info' : 'warning';
+  return open ? html`<div id="outlook">${notice(tone, html`The ${foreign(open.sentence)}.`)}</div>` : nothing;
 }
 
 function termsCard(review) {
   const { chain, proposal, tally } = review;
-  const deadline = (height) => {
-    const left = ahead(review, height);
-    return html`Height ${format.number(height)}
-      ${left ? html`<span class="muted">(in ${left})</span>` : nothing}`;
-  };
+  const deadline = (height) => `Height ${format.number(height)}`;
   return card('Terms', facts([
     ['Id', whole(proposal.proposal_id)],
     ['Proposer', accountLink(chain, proposal.proposer)],

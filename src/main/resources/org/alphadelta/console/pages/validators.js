@@ -4,7 +4,7 @@ import { html, nothing } from '../lit.js';
 import { get, node, on } from '../api.js';
 import * as format from '../format.js';
 import {
-  account, badge, card, empty, foreign, heading, href, id, notice, table,
+  account, badge, card, empty, foreign, heading, href, id, named, notice, table,
 } from '../ui.js';
 import {
   KINDS, ask, choices, generations, ifOpen, isCurrent, rememberLast, selectPair,
@@ -50,7 +50,7 @@ function chainChoices(query, selected) {
 async function signatures(chain) {
   const found = await ask(chain, 'signatures', { limit: COLUMNS });
   return html`<p>${committee(chain)} ${misses(found)}</p>
-    ${chain.liveness.stalled ? stall(chain.liveness) : nothing}
+    ${stall(chain)}
     ${found.blocks.length ? signingGrid(found) : empty('There are no blocks yet.')}`;
 }
 
@@ -75,11 +75,10 @@ function misses({ blocks, validators }) {
   return `No miss was seen in ${span}.`;
 }
 
-function stall({ idle_seconds: idleSeconds, not_signing: absent }) {
-  const silent = html`This node has no votes from
-    ${absent.map((validator, index) => html`${index ? ', ' : ''}${account(validator)}`)}.`;
-  return notice('bad', html`No block has come for ${format.duration(1000 * idleSeconds)}.
-    ${absent.length ? silent : nothing}`);
+function stall({ chain, generation, liveness }) {
+  const found = liveness.stalled && node.status.conditions.find(({ code, subject }) =>
+    code === 'chain-stalled' && subject === `${chain} g${generation}`);
+  return found ? notice('bad', html`${named(format.label(chain) + found.sentence.slice(chain.length))}.`) : nothing;
 }
 
 function offences(evidence) {

@@ -59,10 +59,13 @@ class ValidatorCommandsIT {
       adn(sole, "proposal set-role v1 public").isRefused(3, "no-governor-left");
       type(sole, "apply").isRefused(3, "already-a-member");
       String add = "proposal add-validator %s --home %s";
-      new Cli().type(add + " --role public", sole.pair(), sole.home()).exitsWith(3);
+      new Cli().type(add + " --role public", sole.pair(), sole.home()).isRefused(2, "application");
       new Cli().type(add, sole.pair(), sole.home()).isRefused(2, "--role");
       new Cli().answering("").type(add, sole.pair(), sole.home()).exitsWith(2);
-      new Cli().answering("governor").type(add, sole.pair(), sole.home()).exitsWith(3);
+      new Cli()
+          .answering("governor")
+          .type(add, sole.pair(), sole.home())
+          .isRefused(2, "is not an application");
       votesOnANewcomer(sole);
     }
   }

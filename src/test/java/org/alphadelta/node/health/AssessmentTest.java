@@ -39,6 +39,7 @@ class AssessmentTest {
             0,
             height,
             0,
+            0,
             Optional.empty(),
             Optional.empty(),
             new HealthSnapshot.SeenVotes(seen, quietMillis));
@@ -78,7 +79,14 @@ class AssessmentTest {
     Assessment now =
         assessEarly(
             inCluster(
-                voted(causing(ConditionCode.ETCD_AWAY), 40, 40, 60_000),
+                voted(
+                    with(
+                        causing(ConditionCode.ETCD_AWAY),
+                        "chains",
+                        SampleFacts.notSigning(4, v(1)).chains()),
+                    40,
+                    40,
+                    60_000),
                 "no-etcd",
                 "no-etcd",
                 "unknown"));
@@ -109,6 +117,10 @@ class AssessmentTest {
 
     assertThat(signs(inCluster(alone, "no-etcd", "unknown", "unknown"))).isEqualTo(Verdict.UNKNOWN);
     assertThat(signs(alone)).isEqualTo(Verdict.NO);
+    HealthSnapshot inMinority =
+        voted(SampleFacts.stalled(List.of(v(3), v(4)), List.of()), 100, 100, 9_000);
+    assertThat(signs(inCluster(inMinority, "no-etcd", "unknown", "unknown")))
+        .isEqualTo(Verdict.UNKNOWN);
   }
 
   @Test
@@ -116,9 +128,30 @@ class AssessmentTest {
     HealthSnapshot byOthers = SampleFacts.stalled(List.of(v(3), v(4)), List.of());
 
     assertThat(signs(voted(byOthers, 101, 101, 1_000))).isEqualTo(Verdict.YES);
-    assertThat(signs(voted(byOthers, 101, 101, 9_000))).isEqualTo(Verdict.UNKNOWN);
+    assertThat(signs(voted(byOthers, 101, 101, 9_000))).isEqualTo(Verdict.YES);
+    assertThat(
+            signs(
+                voted(SampleFacts.stalled(List.of(v(2), v(3), v(4)), List.of()), 101, 101, 9_000)))
+        .as("the others may go on")
+        .isEqualTo(Verdict.UNKNOWN);
     assertThat(signs(voted(SampleFacts.stalled(List.of(v(4)), List.of(v(1))), 101, 101, 9_000)))
         .isEqualTo(Verdict.NO);
+  }
+
+  @Test
+  void joiningTheCommitteeIsNoVote() {
+    var own =
+        new HealthSnapshot.Signing(
+            0, 0, 99, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET);
+
+    assertThat(signs(SampleFacts.chain("signing", Optional.of(own)))).isEqualTo(Verdict.UNKNOWN);
+  }
+
+  @Test
+  void aPeerCannotSilenceAValidatorByClaimingAHeight() {
+    var claimed = new HealthSnapshot.CatchUp(1_000, Optional.empty(), Optional.empty());
+
+    assertThat(signs(SampleFacts.chain("catchUp", claimed))).isNotEqualTo(Verdict.NO);
   }
 
   @Test

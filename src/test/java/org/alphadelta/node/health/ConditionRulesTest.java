@@ -99,7 +99,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            91, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
+                            91, 0, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
     assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
         .as("one peer stayed behind in an upgrade")
@@ -115,7 +115,7 @@ class ConditionRulesTest {
             "signing",
             Optional.of(
                 new HealthSnapshot.Signing(
-                    0, 534, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)));
+                    0, 534, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)));
     assertThat(found(with(stalled, "chains", List.of(rebuilt))))
         .anyMatch(one -> one.sentence().contains("already signed at height 534"));
   }
@@ -202,7 +202,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            1, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
+                            1, 0, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .containsExactly(NODE_BEHIND);
   }
 
@@ -271,7 +271,13 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            99, 0, 101, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
+                            99,
+                            0,
+                            0,
+                            101,
+                            Optional.empty(),
+                            Optional.empty(),
+                            SampleFacts.QUIET)))))
         .containsExactly(NOT_SIGNING);
     assertThat(
             codes(
@@ -279,7 +285,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            0, 0, 100, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
+                            0, 0, 0, 100, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
   }
 
@@ -291,7 +297,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            0, 91, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
+                            0, 91, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
     assertThat(
             codes(
@@ -299,7 +305,7 @@ class ConditionRulesTest {
                     "signing",
                     Optional.of(
                         new HealthSnapshot.Signing(
-                            0, 90, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
+                            0, 90, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .containsExactly(ConditionCode.NO_RECENT_VOTE);
   }
 
@@ -399,7 +405,7 @@ class ConditionRulesTest {
   void aMissingKeyThatTheCommitteeNamesIsReportedAtOnce() {
     HealthSnapshot.Signing own =
         new HealthSnapshot.Signing(
-            100, 0, 0, Optional.of(Actors.v(1)), Optional.empty(), SampleFacts.QUIET);
+            100, 0, 0, 0, Optional.of(Actors.v(1)), Optional.empty(), SampleFacts.QUIET);
     assertThat(codes(chain("signing", Optional.of(own))))
         .containsExactly(ConditionCode.NOT_SIGNING);
   }

@@ -61,7 +61,7 @@ public final class SampleFacts {
           new Liveness(400, false, 4, List.of(), List.of(), List.of()),
           Freshness.of(Freshness.State.CURRENT),
           Optional.of(
-              new HealthSnapshot.Signing(100, 0, 0, Optional.empty(), Optional.empty(), QUIET)),
+              new HealthSnapshot.Signing(100, 0, 0, 0, Optional.empty(), Optional.empty(), QUIET)),
           0,
           new HealthSnapshot.CatchUp(0, Optional.empty(), Optional.empty()),
           BlockSync.Gap.NONE);
@@ -251,12 +251,13 @@ public final class SampleFacts {
               "signing",
               Optional.of(
                   new HealthSnapshot.Signing(
-                      100, 0, 0, Optional.of(Actors.v(1)), Optional.empty(), QUIET)));
+                      100, 0, 0, 0, Optional.of(Actors.v(1)), Optional.empty(), QUIET)));
       case NO_RECENT_VOTE ->
           chain(
               "signing",
               Optional.of(
-                  new HealthSnapshot.Signing(80, 0, 0, Optional.empty(), Optional.empty(), QUIET)));
+                  new HealthSnapshot.Signing(
+                      80, 0, 0, 0, Optional.empty(), Optional.empty(), QUIET)));
       case CHAIN_BARRED -> withSigningDisabled(HEALTHY, DisabledReason.STOPPED);
       case BLOCKS_PRUNED ->
           with(
@@ -415,7 +416,8 @@ public final class SampleFacts {
   }
 
   static HealthSnapshot withSigningDisabled(HealthSnapshot facts, DisabledReason disabled) {
-    var own = new HealthSnapshot.Signing(0, 0, 0, Optional.empty(), Optional.of(disabled), QUIET);
+    var own =
+        new HealthSnapshot.Signing(0, 0, 0, 0, Optional.empty(), Optional.of(disabled), QUIET);
     return with(
         facts, "chains", List.of(with(facts.chains().getFirst(), "signing", Optional.of(own))));
   }

@@ -90,7 +90,7 @@ public final class JournalBook {
   }
 
   /** Returns the journal of the first validator, which was upgraded. */
-  public static List<JournalRecord> upgraded() {
+  static List<JournalRecord> upgraded() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
     book.rejection();
@@ -103,11 +103,27 @@ public final class JournalBook {
   }
 
   /** Returns the journal of a validator whose disk stayed full, so that its upgrade is blocked. */
-  public static List<JournalRecord> blocked() {
+  static List<JournalRecord> blocked() {
     JournalBook book = new JournalBook(WORLD);
     book.begin(1);
     book.yes();
     book.approval("03:12:00");
+    return book.records;
+  }
+
+  /** Like {@link #blocked}, but the old Delta closes meanwhile. */
+  public static List<JournalRecord> blockedWhileTheSourceCloses() {
+    JournalBook book = new JournalBook(WORLD);
+    book.begin(1);
+    book.yes();
+    book.resolved();
+    book.approval("03:12:00");
+    book.activated();
+    book.at(
+        "03:12:06",
+        new ChainSwapEvent.Blocked(
+            book.approved, WORLD.sourceId(), WORLD.targetId(), SwapWorld.HEIGHT, FULL),
+        new ChainSwapEvent.SourceClosed(book.approved, 25, SwapWorld.hash("old delta 25")));
     return book.records;
   }
 
@@ -135,7 +151,7 @@ public final class JournalBook {
   }
 
   /** Returns the journal of a validator that hands over to the mainnet build. */
-  public static List<JournalRecord> handedOver() {
+  static List<JournalRecord> handedOver() {
     JournalBook book = new JournalBook(MAINNET);
     book.begin(1);
     book.yes();

@@ -3,7 +3,6 @@ package org.alphadelta.journal.inspect.explain;
 import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,8 +67,8 @@ public record Observation(
     }
   }
 
-  /** A record of {@code count} missed heights between two heights, which include both ends. */
-  public record Part(long first, long last, long count) {
+  /** A journal's record of {@code count} missed heights in a range, which includes both ends. */
+  public record Part(String origin, long first, long last, long count) {
     private boolean isUnbroken() {
       return count == last - first + 1;
     }
@@ -96,27 +95,29 @@ public record Observation(
     }
 
     /**
-     * Counts each height once. A sum of short stretches does not say which heights it has, so of
-     * sums that overlap only the largest counts.
+     * Counts each height once. A sum of short stretches does not say which heights it has, so it
+     * counts only as far as other journals cannot have recorded the same ones.
      */
     public long missed() {
       RangeSet<Long> known = TreeRangeSet.create();
+      parts.stream().filter(Part::isUnbroken).forEach(one -> known.add(one.range()));
+      long count = sizeOf(known);
       RangeSet<Long> summed = TreeRangeSet.create();
-      long count = 0;
-      for (Part one :
-          parts.stream().sorted(Comparator.comparingLong(Part::count).reversed()).toList()) {
-        if (one.isUnbroken()) {
-          known.add(one.range());
-        } else if (!summed.intersects(one.range())) {
-          summed.add(one.range());
-          count += one.count();
-        }
+      for (Part sum : parts.stream().filter(one -> !one.isUnbroken()).toList()) {
+        RangeSet<Long> ofOthers = TreeRangeSet.create(summed);
+        parts.stream()
+            .filter(one -> one.isUnbroken() && !one.origin().equals(sum.origin()))
+            .forEach(one -> ofOthers.add(one.range()));
+        count += Math.max(0, sum.count() - sizeOf(ofOthers.subRangeSet(sum.range())));
+        summed.add(sum.range());
       }
-      count +=
-          known.asRanges().stream()
-              .mapToLong(one -> one.upperEndpoint() - one.lowerEndpoint())
-              .sum();
-      return Math.min(count, last() - first() + 1);
+      return count;
+    }
+
+    private static long sizeOf(RangeSet<Long> heights) {
+      return heights.asRanges().stream()
+          .mapToLong(one -> one.upperEndpoint() - one.lowerEndpoint())
+          .sum();
     }
 
     String text() {

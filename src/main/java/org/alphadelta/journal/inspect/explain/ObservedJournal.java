@@ -453,7 +453,7 @@ public final class ObservedJournal {
                       duty.chain(),
                       List.of(
                           new Observation.Part(
-                              duty.firstHeight(), duty.lastHeight(), duty.missed())),
+                              origin, duty.firstHeight(), duty.lastHeight(), duty.missed())),
                       guess),
                   new TimeSpan(entry.millis(), duty.lastBlockMillis()),
                   duty.firstBlockMillis() > 0,

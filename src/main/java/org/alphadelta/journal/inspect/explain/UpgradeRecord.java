@@ -76,11 +76,13 @@ public final class UpgradeRecord {
     this.own = own;
   }
 
-  /** Returns the record of an upgrade that the node knows only from its certificate. */
-  static UpgradeRecord of(UpgradeCertificate certificate) {
-    UpgradeRecord record = new UpgradeRecord(certificate.proposal(), new OwnVotes());
-    record.proof = Optional.of(certificate);
-    return record;
+  /** Returns a copy that knows of an approval which the journal may lack. */
+  UpgradeRecord provenBy(UpgradeCertificate certificate) {
+    UpgradeRecord copy = new UpgradeRecord(id, own);
+    copy.entries.addAll(entries);
+    copy.joined = joined;
+    copy.proof = Optional.of(certificate);
+    return copy;
   }
 
   void add(JournalRecord record, EventReading.Known known, EventCodecs codecs) {
@@ -186,7 +188,12 @@ public final class UpgradeRecord {
 
   /** Returns the event that says why the upgrade cannot continue, while that is so. */
   public Optional<Entry> findObstacle() {
-    return lastEntryOf(ChainSwapEvent.class)
+    return lastEntryOf(
+            ChainSwapEvent.Blocked.class,
+            ChainSwapEvent.Resumed.class,
+            ChainSwapEvent.Dropped.class,
+            ChainSwapEvent.Preflighted.class,
+            ChainSwapEvent.Activated.class)
         .filter(one -> one.event() instanceof ChainSwapEvent.Blocked);
   }
 
@@ -205,7 +212,8 @@ public final class UpgradeRecord {
       return Stage.HANDED_OVER;
     } else if (last(ChainSwapEvent.Completed.class).isPresent()) {
       return Stage.COMPLETED;
-    } else if (!hasBegun() && (joined.isPresent() || proof.isPresent())) {
+    } else if (!hasBegun()
+        && (joined.isPresent() || (proof.isPresent() && last(RatifierEvent.class).isEmpty()))) {
       return Stage.JOINED;
     } else if (!hasBegun() && !hasCountedYes()) {
       return Stage.STAYED;

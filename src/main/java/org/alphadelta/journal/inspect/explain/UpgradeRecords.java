@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventCodecs;
@@ -78,12 +77,15 @@ public final class UpgradeRecords {
    *     this journal.
    */
   public List<UpgradeRecord> newestFirst(List<UpgradeCertificate> certificates) {
-    return Stream.concat(
-            certificates.stream()
-                .filter(one -> !records.containsKey(one.proposal()))
-                .map(UpgradeRecord::of),
-            records.values().stream().filter(one -> one.terms().isPresent()))
-        .toList()
-        .reversed();
+    SequencedMap<Hash, UpgradeRecord> all = new LinkedHashMap<>(records);
+    for (UpgradeCertificate one : certificates.reversed()) {
+      UpgradeRecord known = all.get(one.proposal());
+      if (known == null) {
+        all.putFirst(one.proposal(), new UpgradeRecord(one.proposal(), own).provenBy(one));
+      } else {
+        all.put(one.proposal(), known.provenBy(one));
+      }
+    }
+    return all.values().stream().filter(one -> one.terms().isPresent()).toList().reversed();
   }
 }

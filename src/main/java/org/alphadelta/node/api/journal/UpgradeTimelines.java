@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.inspect.explain.UpgradeRecord;
 import org.alphadelta.journal.inspect.explain.UpgradeRecord.Stage;
@@ -56,21 +57,33 @@ final class UpgradeTimelines {
         Optional.of(Json.mapList(all, OutlineJson::of)),
         all.stream()
             .filter(one -> one.id().hex().startsWith(digits.orElse("")))
-            .min(byUrgency(open))
+            .min(byUrgency(all, open))
             .map(one -> tell(one, status)));
   }
 
   /**
    * A swap comes first, then the open proposals in the node's order, then upgrades, then failures.
+   * A journal may lack the end of a swap or a proposal, so those of replaced chains count as over.
    */
-  private static Comparator<UpgradeRecord> byUrgency(List<Hash> open) {
-    return Comparator.comparingInt(
-            (UpgradeRecord one) ->
-                switch (one.stage()) {
-                  case BLOCKED, SWAPPING, OPEN -> one.outcome() == ProposalStatus.APPROVED ? 0 : 1;
-                  case COMPLETED, HANDED_OVER, STAYED, JOINED -> 2;
-                  case REJECTED, WITHDRAWN, LAPSED -> 3;
-                })
+  private static Comparator<UpgradeRecord> byUrgency(List<UpgradeRecord> all, List<Hash> open) {
+    List<UpgradeRecord> approved =
+        all.stream().filter(one -> one.outcome() == ProposalStatus.APPROVED).toList();
+    ToIntFunction<UpgradeRecord> rank =
+        one ->
+            switch (one.outcome()) {
+              case APPROVED ->
+                  (one.stage() == Stage.SWAPPING || one.stage() == Stage.BLOCKED)
+                          && all.stream()
+                              .noneMatch(later -> later.sourceHash().equals(one.targetHash()))
+                      ? 0
+                      : 2;
+              case OPEN ->
+                  approved.stream().anyMatch(won -> won.sourceHash().equals(one.sourceHash()))
+                      ? 3
+                      : 1;
+              case REJECTED, WITHDRAWN, LAPSED -> 3;
+            };
+    return Comparator.comparingInt(rank)
         .thenComparingInt(one -> open.contains(one.id()) ? open.indexOf(one.id()) : open.size());
   }
 

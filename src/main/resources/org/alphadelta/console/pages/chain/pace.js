@@ -1,6 +1,5 @@
-// How fast a chain makes blocks. All pages estimate waiting times from this one measurement.
+// How fast a chain makes blocks.
 import { node } from '../../api.js';
-import * as format from '../../format.js';
 import { ask } from './chains.js';
 
 /** The number of recent blocks that are measured. */
@@ -21,15 +20,4 @@ export async function readPace(chain, known) {
   // The median ignores a pause, such as a restart.
   const paceMillis = intervals.toSorted((a, b) => a - b)[intervals.length >> 1] ?? null;
   return { head: chain.head_hash, newestMillis: times.at(-1), intervals, paceMillis };
-}
-
-/** Like readPace, but returns null for a chain whose pace says nothing about its next blocks. */
-export async function readSteadyPace(chain, known) {
-  return ['validating', 'following'].includes(chain?.activity) ? readPace(chain, known) : null;
-}
-
-/** Returns, for example, '214 blocks, about 7 minutes'. Without a pace, it omits the time. */
-export function distance(blocks, paceMillis) {
-  const time = paceMillis ? `, about ${format.duration(Number(blocks) * paceMillis)}` : '';
-  return `${format.count(blocks, 'block')}${time}`;
 }

@@ -2,7 +2,6 @@
 // an open proposal costs two requests per refresh, and a closed one none.
 import { find, get, node, on, route } from '../../api.js';
 import { KINDS, ask, requireChain, selectPair } from '../chain/chains.js';
-import { readSteadyPace } from '../chain/pace.js';
 
 const RETRY_MILLIS = 10_000;
 
@@ -20,7 +19,6 @@ export class ProposalReader {
   #answers = new Map();
   #events = 0;
   #found;
-  #pace;
 
   constructor(view) {
     this.#query = view.query;
@@ -34,13 +32,6 @@ export class ProposalReader {
       const load = () => get('/v1/proposals', { ...pairOf(chain), skip });
       return { ...(await this.#remember(chain.genesis_hash, version, load)), chain };
     }));
-  }
-
-  /** Returns the pace of the chain that has open proposals in these pages, if there is one. */
-  async paceOf(pages) {
-    const page = pages.find(({ proposals }) => proposals.some(({ status }) => status === 'open'));
-    this.#pace = await readSteadyPace(page?.chain, this.#pace);
-    return this.#pace;
   }
 
   /** Returns the newest proposals of parameters, with their `chain`, for each generation. */
@@ -63,7 +54,7 @@ export class ProposalReader {
   }
 
   /**
-   * Returns {chain, proposal, tally, votes, changes, supply, pace}, or null if no chain has the
+   * Returns {chain, proposal, tally, votes, changes, supply}, or null if no chain has the
    * proposal. `supply.alpha` and `supply.delta` are the node's count, {isCounting: true} or {}.
    */
   async review(id) {
@@ -80,8 +71,7 @@ export class ProposalReader {
     ]);
     const count = JSON.stringify([tally.governors, tally.public, tally.committed, tally.divergent]);
     const { votes } = await this.#remember('votes', [count, this.#events], read('votes'));
-    this.#pace = isClosed(tally) ? null : await readSteadyPace(pair.alpha, this.#pace);
-    return { ...this.#found, tally, votes, changes, supply: { alpha, delta }, pace: this.#pace };
+    return { ...this.#found, tally, votes, changes, supply: { alpha, delta } };
   }
 
   #chains() {

@@ -119,15 +119,14 @@ public final class TrueVerdicts extends NamedProperty {
     long height = chain.height();
     long quietMillis = run.millis() - streak.newestMillis();
     if (!node.isIn(chain.committee(height + 1))
-        || !node.isIn(chain.committee(Math.max(1, height - SILENT_BLOCKS)))
-        || run.alphaOf(chain.name()).upgradeSplitHeight().isPresent()) {
+        || !node.isIn(chain.committee(Math.max(1, height - SILENT_BLOCKS)))) {
       return false;
     }
     long stallMillis = STALL_MILLIS + 5 * chain.parameters(height + 1).blockIntervalMillis();
     boolean isStalled =
         chain.firstStoredMillis(height).filter(at -> run.millis() - at >= stallMillis).isPresent();
     return isStalled
-        ? quietMillis >= stallMillis
+        ? streak.newest().height() <= height && quietMillis >= stallMillis
         : height - streak.newest().height() >= SILENT_BLOCKS && quietMillis >= SILENT_MILLIS;
   }
 
