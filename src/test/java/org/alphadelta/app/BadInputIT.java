@@ -485,7 +485,7 @@ class BadInputIT {
     long end = proposal.path("voting_ends_height").asLong();
     validator().runTo(end + 1);
     validator().until("/network/alpha/height/latest", a -> a.body().path("height").asLong() > end);
-    says(vote(id(proposal), "yes"), NO, List.of("refused by the node: voting-over"));
+    says(vote(id(proposal), "yes"), NO, List.of("Sent no vote. voting-over"));
   }
 
   private static String id(JsonNode proposal) {

@@ -63,7 +63,7 @@ class RunningJournalIT {
       reader.catchUpAndLeave();
       recoveredItsStates(sole);
       awaitStarts(followed, 2);
-      assertThat(followed.out()).contains("Stopped with exit code").contains("voted no");
+      assertThat(followed.out()).contains("Stopped with exit code").contains("cast the vote no");
       sawEveryBlockAndTheVoteOnce(sole, watched);
       watch.interrupt();
       watch.join(SoleValidator.PATIENCE);

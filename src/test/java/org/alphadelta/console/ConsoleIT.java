@@ -16,6 +16,7 @@ import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
+import org.alphadelta.harness.ProposedUpgrade;
 import org.alphadelta.protocol.governance.ChangeRules;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,32 @@ class ConsoleIT {
   void everyPageFollowsAnUpgradeAndIsAccessibleInBothLayoutsAndThemes() {
     Chromium browser = new Chromium(true);
     withNetwork(browser, scene -> followAnUpgrade(scene, browser));
+  }
+
+  @Test
+  @Tag("full")
+  void ofTwoOpenProposalsThePagesShowTheOneThatCanPass() throws Exception {
+    try (Chromium browser = new Chromium(false);
+        LiveNetwork network = LiveNetwork.found(directory, 2, ChainTiming.ON_DEMAND)) {
+      network.members().forEach(network::start);
+      LiveMember node = network.members().getFirst();
+      ProposedUpgrade passing = ProposedUpgrade.submitInheriting(network, ChainTiming.ON_DEMAND);
+      ProposedUpgrade.propose(network, network.members().getLast(), passing.activation() + 10);
+      await("two proposals", () -> node.node().get("/v1/proposals").path("proposals").size() == 2);
+      for (JsonNode one : node.node().get("/v1/proposals").path("proposals")) {
+        String id = one.path("proposal_id").asText();
+        if (!id.equals(passing.id())) {
+          type(node, "proposal", "vote", id, "no", "--yes");
+        }
+      }
+      passing.approve(network.members());
+
+      for (String page : List.of("overview", "timeline")) {
+        Tab tab = browser.sharedTab().open(ConsoleScene.url(node) + "#/" + page);
+        assertThat(tab.main().locator("#next, .timeline-summary"))
+            .containsText(passing.id().substring(0, 8));
+      }
+    }
   }
 
   private void withNetwork(Chromium browser, Sequel sequel) {

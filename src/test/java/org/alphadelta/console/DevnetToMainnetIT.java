@@ -113,7 +113,7 @@ class DevnetToMainnetIT {
       Tab tab = browser.newTab().open(served.url().replace("#/journal", "#/timeline"));
 
       assertThat(step(tab, "votes")).containsText("cast a Yes that no block counted");
-      assertThat(step(tab, "votes")).not().containsText("voted Yes");
+      assertThat(step(tab, "votes")).not().containsText("voted yes");
       assertThat(tab.main().locator(".timeline-summary")).hasAttribute("data-stage", "stayed");
     }
   }
@@ -184,7 +184,7 @@ class DevnetToMainnetIT {
           List.of(last, "proposed", "checked", "votes", "activated", "source-closed")) {
         assertThat(step(tab, name)).hasAttribute("data-state", "done");
       }
-      assertThat(step(tab, "votes")).containsText("This validator voted Yes");
+      assertThat(step(tab, "votes")).containsText("This validator voted yes");
     }
     tab.close();
   }

@@ -46,10 +46,10 @@ final class OverviewChecks implements PageChecks {
     Tab tab = scene.open(scene.node(), "#/overview");
     String height = String.format(Locale.ROOT, "%,d", scene.proposal().activation() - 3);
     assertThat(tab.main().locator("#alpha b").first()).hasText(height);
-    assertThat(next(tab)).containsText("takes effect at height " + scene.proposal().activation());
+    assertThat(next(tab)).containsText("upgrade at height " + scene.proposal().activation());
     // The first headline after a load must already know.
     tab.page().reload();
-    Assertions.assertThat(next(tab).textContent()).contains("takes effect");
+    Assertions.assertThat(next(tab).textContent()).contains("meets all rules");
   }
 
   @Override

@@ -33,13 +33,14 @@ class SilentClusterIT {
         EtcdCluster etcd = EtcdCluster.start(directory.resolve("etcd"), 3);
         Chromium browser = new Chromium(true)) {
       List<LiveMember> machines =
-          LiveCluster.formWithBuiltInSigners(network.members().getFirst(), etcd.folder(), 3);
+          LiveCluster.formOn(network.members().getFirst(), etcd.folder(), 3);
       LiveMember first = machines.getFirst();
       Stream.concat(machines.stream(), network.members().stream().skip(1)).forEach(network::start);
       await(
           "a healthy cluster",
           () -> has(first, health -> health.level() == Assessment.HealthLevel.OK));
       Tab tab = browser.newTab().open(ConsoleScene.url(first) + "#/overview");
+      assertThat(tab.main().locator("#next")).hasAttribute("data-level", "ok");
       assertThat(tab.main().locator(".badge.good:text-is('Validating')")).hasCount(2);
 
       network.kill(machines.getLast());

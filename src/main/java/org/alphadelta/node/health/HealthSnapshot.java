@@ -314,6 +314,7 @@ public record HealthSnapshot(
   /**
    * An open proposal.
    *
+   * @param meetsRules whether the chain would approve it with the votes so far
    * @param awaitsVote whether this node's validator is in the committee and has not voted
    * @param divergent the Yes voters that computed other genesis hashes than the proposal expects
    * @param dropsBalances whether a new chain would not inherit its accounts
@@ -323,12 +324,14 @@ public record HealthSnapshot(
       long votingEndsHeight,
       long activationHeight,
       boolean canStillPass,
+      boolean meetsRules,
       boolean awaitsVote,
       List<PublicKey> divergent,
       boolean dropsBalances) {
-    /** A proposal that can still pass comes first, and then the one that is decided earlier. */
+    /** The likelier proposal comes first, and then the one that is decided earlier. */
     static final Comparator<Proposal> BY_PROSPECT =
         Comparator.comparing((Proposal one) -> !one.canStillPass())
+            .thenComparing(one -> !one.meetsRules())
             .thenComparingLong(Proposal::activationHeight);
   }
 

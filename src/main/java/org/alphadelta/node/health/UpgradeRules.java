@@ -231,6 +231,7 @@ final class UpgradeRules {
         blocksLeft > 0
             ? "voting ends at height " + facts.formatHeight(proposal.votingEndsHeight())
             : "voting has ended";
+    voting += proposal.meetsRules() ? ", and it meets all rules for approval" : "";
     String sentence =
         lenientFormat(
             "proposal %s for an upgrade at height %s %s%s; %s",

@@ -253,6 +253,7 @@ final class NodeFacts {
             alpha.committeeBeforeSplit(),
             alpha.parameters().freeze(),
             alpha.height()),
+        Approval.evaluate(proposal, state, alpha.committeeBeforeSplit()).approved(),
         currentValidatorKey()
             .filter(alpha.committee()::contains)
             .filter(self -> state.vote(proposal.id(), self).isEmpty())

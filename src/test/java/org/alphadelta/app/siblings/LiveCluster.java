@@ -57,6 +57,11 @@ public record LiveCluster(
     OperatorCommands.json(Terminal.words("cluster etcd --out %s e1=127.0.0.1", etcd));
     ClusterCalls.serveEtcd(
         EtcdAccess.read(etcd).endpoints().getFirst(), new SimulatedEtcd(1, (name, value) -> {}));
+    return formOn(first, etcd, size);
+  }
+
+  /** Like {@link #formWithBuiltInSigners}, with the etcd whose settings are in this folder. */
+  public static List<LiveMember> formOn(LiveMember first, Path etcd, int size) throws IOException {
     run(first, "init --machine m1 --listen %s --etcd %s", freeAddress(first), etcd);
     List<LiveMember> machines = new ArrayList<>(List.of(first));
     while (machines.size() < size) {

@@ -62,10 +62,13 @@ class ValidatorCommandsIT {
       new Cli().type(add + " --role public", sole.pair(), sole.home()).isRefused(2, "application");
       new Cli().type(add, sole.pair(), sole.home()).isRefused(2, "--role");
       new Cli().answering("").type(add, sole.pair(), sole.home()).exitsWith(2);
-      new Cli()
-          .answering("governor")
-          .type(add, sole.pair(), sole.home())
-          .isRefused(2, "is not an application");
+      assertThat(
+              new Cli()
+                  .answering("governor")
+                  .type(add, sole.pair(), sole.home())
+                  .exitsWith(2)
+                  .err())
+          .contains("is not an application");
       votesOnANewcomer(sole);
     }
   }

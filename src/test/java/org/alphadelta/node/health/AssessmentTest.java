@@ -178,10 +178,10 @@ class AssessmentTest {
   void ofTwoProposalsTheOneThatCanPassMatters() {
     var hopeless =
         new HealthSnapshot.Proposal(
-            Hash.ofHex("11".repeat(32)), 110, 120, false, false, List.of(), false);
+            Hash.ofHex("11".repeat(32)), 110, 120, false, false, false, List.of(), false);
     var passing =
         new HealthSnapshot.Proposal(
-            Hash.ofHex("22".repeat(32)), 150, 200, true, false, List.of(), false);
+            Hash.ofHex("22".repeat(32)), 150, 200, true, false, false, List.of(), false);
 
     Assessment now = assess(SampleFacts.upgrades("open", List.of(hopeless, passing)));
 

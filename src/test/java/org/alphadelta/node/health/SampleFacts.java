@@ -113,7 +113,7 @@ public final class SampleFacts {
 
   static final HealthSnapshot.Proposal UNVOTED =
       new HealthSnapshot.Proposal(
-          Hash.of(new byte[Hash.LENGTH]), 150, 200, true, true, List.of(), false);
+          Hash.of(new byte[Hash.LENGTH]), 150, 200, true, false, true, List.of(), false);
 
   static final List<HealthSnapshot.SlowLink> SLOW_LINKS =
       List.of(
