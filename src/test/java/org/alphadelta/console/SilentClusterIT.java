@@ -14,7 +14,6 @@ import org.alphadelta.harness.EtcdCluster;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.node.api.json.NodeApi;
-import org.alphadelta.node.health.Assessment;
 import org.alphadelta.node.health.Verdict;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
@@ -36,9 +35,7 @@ class SilentClusterIT {
           LiveCluster.formOn(network.members().getFirst(), etcd.folder(), 3);
       LiveMember first = machines.getFirst();
       Stream.concat(machines.stream(), network.members().stream().skip(1)).forEach(network::start);
-      await(
-          "a healthy cluster",
-          () -> has(first, health -> health.level() == Assessment.HealthLevel.OK));
+      await("a running machine", () -> first.newestHeight() > 0);
       Tab tab = browser.newTab().open(ConsoleScene.url(first) + "#/overview");
       assertThat(tab.main().locator("#next")).hasAttribute("data-level", "ok");
       assertThat(tab.main().locator(".badge.good:text-is('Validating')")).hasCount(2);

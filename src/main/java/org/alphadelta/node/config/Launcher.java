@@ -16,7 +16,7 @@ public record Launcher(Path script) {
 
   /** Returns the script that started this process, if it has chosen the build. */
   public static Optional<Launcher> ofProcessIfItChose() {
-    return ofProcess().filter(script -> Boolean.getBoolean(CHOSEN));
+    return ofProcess().filter(script -> "true".equals(System.getProperty(CHOSEN)));
   }
 
   /** Returns the script that started this process, or empty if it was started another way. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.app.StopSignal;
 import org.alphadelta.core.ProcessLocal;
+import org.alphadelta.node.config.Launcher;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,7 +107,10 @@ public final class ProcessCalls {
   public static @Nullable String getProperty(String key, @Nullable String fallback) {
     return SimulatedProcess.current()
         .properties
-        .getOrDefault(key, System.getProperty(key, fallback));
+        // A node that takes this over from the tool would replace the whole simulation by a real
+        // node.
+        .getOrDefault(
+            key, key.equals(Launcher.CHOSEN) ? fallback : System.getProperty(key, fallback));
   }
 
   @Replaces(System.class)
