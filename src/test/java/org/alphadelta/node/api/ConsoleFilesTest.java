@@ -51,6 +51,16 @@ class ConsoleFilesTest {
         .doesNotContain("unsafe", "*", ":");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"console", "console/", "console/index.html", "index.html"})
+  void aGuessedAddressLeadsToThePageAlsoBehindAProxy(String guess) {
+    HttpResponse<String> answer = servers.get("/" + guess + "?origin=a%26b");
+    String location = answer.headers().firstValue("Location").orElseThrow();
+
+    assertThat(answer.statusCode()).isEqualTo(302);
+    assertThat(URI.create("/node1/" + guess).resolve(location)).hasToString("/node1/?origin=a%26b");
+  }
+
   @Test
   void aBrowserRevalidatesItsCopySoThatANewVersionShowsAtOnce() {
     HttpResponse<String> first = servers.get("/console/api.js");
@@ -71,7 +81,6 @@ class ConsoleFilesTest {
         "/console/pages",
         "/console/missing.js",
         "/console/docs/missing.md",
-        "/console/index.html",
         "/console/webjars/lit-html/3.3.2/package.json"
       })
   void servesNoOtherPathOrKindOfFile(String target) {

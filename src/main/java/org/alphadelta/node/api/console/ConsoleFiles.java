@@ -3,13 +3,17 @@ package org.alphadelta.node.api.console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.node.api.http.Answer;
 import org.alphadelta.node.api.http.Call;
@@ -69,6 +73,9 @@ public final class ConsoleFiles {
     Answer modeFile = Answer.immutable(Map.of("mode", mode.name().toLowerCase(Locale.ROOT)));
     List<HttpOperation> all = new ArrayList<>();
     all.add(HttpOperation.get("/", "The web console", call -> servePage()).withAnyQuery());
+    for (String guess : List.of("/index.html", "/console", "/console/", "/console/index.html")) {
+      all.add(HttpOperation.get(guess, "The way to it", ConsoleFiles::redirect).withAnyQuery());
+    }
     all.add(HttpOperation.get("/console/mode.json", "Its mode", call -> modeFile));
     StringBuilder template = new StringBuilder("/console");
     for (int depth = 1; depth <= MAX_DEPTH; depth++) {
@@ -82,9 +89,27 @@ public final class ConsoleFiles {
     return findOrLoad(PAGE).orElseGet(ConsoleFiles::notFound);
   }
 
+  /**
+   * Leads to the page, whose relative links work only at the root. The target is relative too,
+   * because a proxy may serve the node under a prefix. A browser keeps the part after {@code #}.
+   */
+  private static Answer redirect(Call call) {
+    String query =
+        new TreeMap<>(call.query())
+            .entrySet().stream()
+                .map(one -> encode(one.getKey()) + "=" + encode(one.getValue()))
+                .collect(Collectors.joining("&"));
+    String root = call.segments().size() == 1 ? "./" : "../";
+    return Answer.of(Status.FOUND, "text/plain; charset=utf-8", Bytes.EMPTY)
+        .withHeader("Location", query.isEmpty() ? root : root + "?" + query);
+  }
+
+  private static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
+
   private Answer serveFile(Call call) {
     List<String> names = call.segments().subList(1, call.segments().size());
-    // The page's relative links work only at the root.
     if (names.contains(PAGE) || !names.stream().allMatch(NAME.asMatchPredicate())) {
       return notFound();
     }

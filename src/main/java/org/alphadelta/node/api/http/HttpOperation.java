@@ -171,7 +171,7 @@ public record HttpOperation(
   }
 
   public List<String> templateSegments() {
-    return List.of(template.substring(1).split("/"));
+    return List.of(template.substring(1).split("/", -1));
   }
 
   public List<String> pathParams() {

@@ -7,6 +7,7 @@ public enum Status {
   OK(200, "OK"),
   ACCEPTED(202, "Accepted"),
   NO_CONTENT(204, "No Content"),
+  FOUND(302, "Found"),
   NOT_MODIFIED(304, "Not Modified"),
   BAD_REQUEST(400, "Bad Request"),
   UNAUTHORIZED(401, "Unauthorized"),
