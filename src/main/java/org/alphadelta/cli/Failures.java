@@ -60,7 +60,7 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   /** Prints the failure, with a stack trace if it is unexpected, and returns its exit code. */
   public static int report(Throwable failure, PrintWriter err) {
     OperatorError problem = OperatorErrors.of(failure);
-    problem.lines().forEach(line -> err.println(PREFIX + Printable.escapeLine(line)));
+    problem.lines().forEach(line -> printError(err, PREFIX + Printable.escapeLine(line)));
     if (problem.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       printStackTrace(failure, err);
     }
@@ -89,11 +89,15 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   private static void printStackTrace(Throwable failure, PrintWriter err) {
     String begin = "";
     for (Throwable at = failure; at != null; at = at.getCause()) {
-      err.println(begin + Printable.escapeLine(at.toString()));
+      printError(err, begin + Printable.escapeLine(at.toString()));
       for (StackTraceElement frame : at.getStackTrace()) {
-        err.println("\tat " + frame);
+        printError(err, "\tat " + frame);
       }
       begin = "Caused by: ";
     }
+  }
+
+  private static void printError(PrintWriter err, String line) {
+    err.println(Shell.levelPrefix(err, "ERROR") + line);
   }
 }

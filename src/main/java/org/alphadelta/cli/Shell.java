@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.log.SystemdJournal;
 import org.alphadelta.operator.access.OperatorShell;
 
 /**
@@ -35,11 +36,25 @@ public record Shell(
     environment = Map.copyOf(environment);
   }
 
+  /** A standard error that systemd's journal receives, as that of {@code adn signer serve}. */
+  private static final class ToJournal extends PrintWriter {
+    ToJournal() {
+      super(System.err, true, StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Returns what begins a line of this log level on {@code err}, which is usually nothing. */
+  static String levelPrefix(PrintWriter err, String level) {
+    return err instanceof ToJournal ? SystemdJournal.prefixOf(level) : "";
+  }
+
   /** Returns a shell with the standard streams and environment of this process. */
   public static Shell ofProcess() {
     return new Shell(
         StandardOutput.ofProcess(),
-        new PrintWriter(System.err, true, StandardCharsets.UTF_8),
+        SystemdJournal.receivesStandardError()
+            ? new ToJournal()
+            : new PrintWriter(System.err, true, StandardCharsets.UTF_8),
         System.getenv(),
         isTerminal()
             ? Optional.of(
@@ -64,7 +79,8 @@ public record Shell(
   /** Prints a message to stderr as one line, with control characters escaped. */
   @Override
   public void printNote(String line) {
-    err.println(Printable.escapeLine(line));
+    String level = line.startsWith("warning: ") ? levelPrefix(err, "WARN") : "";
+    err.println(level + Printable.escapeLine(line));
     err.flush();
   }
 

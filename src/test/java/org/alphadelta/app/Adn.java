@@ -245,7 +245,7 @@ public final class Adn {
    * Returns the command line for a main class of the tests. The class path is the built jar
    * followed by this process's class path.
    */
-  private static List<String> ofTests(
+  static List<String> ofTests(
       Optional<Path> front, String main, List<String> properties, List<String> arguments) {
     Launch all = Launch.ofBuiltJar().withClassPathSuffix(System.getProperty("java.class.path"));
     List<String> command =

@@ -30,10 +30,13 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
   // The zone is loaded now, because its file cannot be opened once descriptors have run out.
   private final ZoneId zone = ZoneId.systemDefault();
   private final LogThrottle throttle = new LogThrottle(MonotonicClock.system());
+  private final boolean isJournal = SystemdJournal.receivesStandardError();
   private final LogQueue queue =
       new LogQueue(
           new FileOutputStream(FileDescriptor.err),
-          lost -> formatLossReport(lost, "standard error"));
+          lost ->
+              markLevel(
+                  LogCode.LOG_LINES_LOST.level().name(), formatLossReport(lost, "standard error")));
   private volatile Optional<LogQueue> recent = Optional.empty();
   private volatile LogFormat format = LogFormat.TEXT;
   private volatile boolean isExiting;
@@ -107,8 +110,12 @@ public final class LogAppender extends UnsynchronizedAppenderBase<ILoggingEvent>
 
   private void enqueue(LogContent entry) {
     String line = format.render(entry, zone);
-    queue.add(line);
+    queue.add(markLevel(entry.level(), line));
     recent.ifPresent(copy -> copy.add(line));
+  }
+
+  private String markLevel(String level, String lines) {
+    return isJournal ? SystemdJournal.prefixLines(level, lines) : lines;
   }
 
   private void runWriteLoop(LogQueue lines, Duration tick) {
