@@ -1,6 +1,7 @@
 package org.alphadelta.app;
 
 import java.util.Optional;
+import org.alphadelta.cli.Failures;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -11,7 +12,6 @@ import org.alphadelta.core.log.LogAppender;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.NodeConfig;
-import org.alphadelta.operator.access.OperatorErrors;
 import org.alphadelta.protocol.wire.ListenAddress;
 import picocli.CommandLine;
 
@@ -24,7 +24,7 @@ final class ProcessLog {
    * output becomes log lines, including the reason why a start is refused.
    */
   static int executeWithOutputLogged(CommandLine start, String... args) {
-    start.setExecutionExceptionHandler((failure, failed, parsed) -> logFailure(failure));
+    start.setExecutionExceptionHandler((failure, failed, parsed) -> logFailure(failure, failed));
     CapturedOutput.install();
     install(LogCode.NODE_STOPPING);
     return start.execute(args);
@@ -44,8 +44,8 @@ final class ProcessLog {
     LogAppender.flush();
   }
 
-  private static int logFailure(Exception failure) {
-    OperatorError told = OperatorErrors.of(failure);
+  private static int logFailure(Exception failure, CommandLine start) {
+    OperatorError told = Failures.explain(failure, start);
     if (told.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       LogCode.NODE_FAILED.with("exit_code", told.exitCode()).log("{}", told.getMessage(), failure);
     } else {

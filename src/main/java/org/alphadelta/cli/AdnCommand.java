@@ -30,12 +30,14 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
   private Optional<ValidatorNames> names = Optional.empty();
 
   private Optional<ProgressLine> progress = Optional.empty();
+  private SuggestedCommands suggestions = SuggestedCommands.UNCHANGED;
 
   /** Runs the command and returns its exit code. {@link Failures} reports any exception. */
   protected abstract int run() throws Exception;
 
   @Override
   public final Integer call() throws Exception {
+    suggestions = SuggestedCommands.of(spec.commandLine());
     progress = Optional.of(new ProgressLine(shell()));
     try {
       return run();
@@ -51,7 +53,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
 
   /** Returns the context of the {@link RootCommand}. A constructor cannot call this yet. */
   protected final CliContext context() {
-    return ((RootCommand) spec.root().userObject()).context;
+    return ((RootCommand) spec.root().userObject()).context.with(suggestions);
   }
 
   protected final Shell shell() {
@@ -75,12 +77,13 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     nameSource = source;
   }
 
-  private String nameAddressesAndEscape(String line) {
+  private String formatLine(String line) {
     boolean isNamed =
         format == OutputFormat.TEXT
             && !getClass().isAnnotationPresent(ShowsAddresses.class)
             && ValidatorNames.textContainsAddress(line);
-    return Printable.escapeLine(isNamed ? validatorNames().nameAddressesIn(line) : line);
+    String named = isNamed ? validatorNames().nameAddressesIn(line) : line;
+    return Printable.escapeLine(format == OutputFormat.TEXT ? suggestions.complete(named) : named);
   }
 
   /** Writes a note or a warning to standard error. */
@@ -104,7 +107,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
    */
   protected final boolean printLine(String line) {
     progress().eraseBeforeOutput();
-    shell().out().println(nameAddressesAndEscape(line));
+    shell().out().println(formatLine(line));
     return !shell().out().checkError();
   }
 
@@ -136,7 +139,7 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
         };
     boolean hasReader = false;
     for (String line : shown) {
-      shell().out().println(nameAddressesAndEscape(line));
+      shell().out().println(formatLine(line));
       hasReader = hasReader || !shell().out().checkError();
     }
     shell().out().flush();

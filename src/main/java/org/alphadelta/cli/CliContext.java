@@ -32,6 +32,10 @@ public record CliContext(
   public record JournalTypes(
       EventCodecs codecs, List<Supplier<SemanticCheck>> checks, List<Journaled<?, ?>> actors) {}
 
+  CliContext with(SuggestedCommands suggestions) {
+    return new CliContext(shell.with(suggestions), build, journal, preflight);
+  }
+
   @Override
   public EventCodecs codecs() {
     return journal.get().codecs();

@@ -1,13 +1,18 @@
 package org.alphadelta.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.node.api.json.Json;
+import org.alphadelta.operator.access.HomeFiles;
+import org.alphadelta.operator.access.NearbyHomes;
 import org.alphadelta.operator.access.OperatorErrors;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -21,6 +26,7 @@ import picocli.CommandLine.ParseResult;
  */
 public final class Failures implements IParameterExceptionHandler, IExecutionExceptionHandler {
   private static final String PREFIX = "adn: ";
+  private static final Pattern ASKS_FOR_HOME = Pattern.compile("(Give|Missing required) .*--home");
   private static final Pattern JSON_OUTPUT =
       Pattern.compile("(?i)(?:^|\0)(?:-o[=\0]?|--output[=\0])json(?:\0|$)");
 
@@ -45,8 +51,8 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
 
   /** Looks for {@code -o json} in the arguments, because they may not have been parsed. */
   private static int report(Exception failure, CommandLine command, List<String> arguments) {
+    OperatorError problem = explain(failure, command);
     if (JSON_OUTPUT.matcher(String.join("\0", arguments)).find()) {
-      OperatorError problem = OperatorErrors.of(failure);
       ErrorJson error =
           new ErrorJson(
               problem.exitCode(),
@@ -54,12 +60,41 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
       command.getOut().println(Json.write(Map.of("error", error)).utf8());
       command.getOut().flush();
     }
-    return report(failure, command.getErr());
+    return report(problem, failure, command.getErr());
+  }
+
+  /** Returns the error of a failed command, with what only its command line can add. */
+  public static OperatorError explain(Exception failure, CommandLine command) {
+    OperatorError problem = OperatorErrors.of(failure);
+    SuggestedCommands typed = SuggestedCommands.of(command);
+    List<String> lines = new ArrayList<>(problem.lines().stream().map(typed::complete).toList());
+    NearbyHomes.describe(listPlacesForHomes(problem, command, typed))
+        .ifPresent(homes -> lines.add(lines.removeLast().replaceFirst("[.]?$", ". ") + homes));
+    return new OperatorError(problem.exitCode(), lines);
+  }
+
+  /** Returns where to look for the home that a command lacks, or nothing if it lacks none. */
+  private static List<Path> listPlacesForHomes(
+      OperatorError problem, CommandLine command, SuggestedCommands typed) {
+    Path here = Path.of("");
+    if (problem.hasCode(HomeFiles.NO_HOME)) {
+      Path given = typed.home().map(Path::of).orElse(here);
+      return List.of(given, Objects.requireNonNullElse(given.getParent(), here), here);
+    }
+    boolean asksForHome =
+        problem.exitCode() == ExitCode.USAGE
+            && ASKS_FOR_HOME.matcher(problem.lines().getFirst()).lookingAt()
+            && typed.home().isEmpty()
+            && !command.getCommandName().matches("init|restore");
+    return asksForHome ? List.of(here) : List.of();
   }
 
   /** Prints the failure, with a stack trace if it is unexpected, and returns its exit code. */
   public static int report(Throwable failure, PrintWriter err) {
-    OperatorError problem = OperatorErrors.of(failure);
+    return report(OperatorErrors.of(failure), failure, err);
+  }
+
+  private static int report(OperatorError problem, Throwable failure, PrintWriter err) {
     problem.lines().forEach(line -> printError(err, PREFIX + Printable.escapeLine(line)));
     if (problem.exitCode() == ExitCode.FAILURE && !(failure instanceof OperatorError)) {
       printStackTrace(failure, err);

@@ -24,16 +24,31 @@ import org.alphadelta.operator.access.OperatorShell;
  * @param out receives the command's result
  * @param err receives messages and prompts
  * @param terminal the user's input; empty unless the command runs in a terminal
+ * @param suggestions completes the commands that notes suggest
  */
 public record Shell(
     PrintWriter out,
     PrintWriter err,
     Map<String, String> environment,
     Optional<BufferedReader> terminal,
-    SecureRandom random)
+    SecureRandom random,
+    SuggestedCommands suggestions)
     implements OperatorShell {
   public Shell {
     environment = Map.copyOf(environment);
+  }
+
+  public Shell(
+      PrintWriter out,
+      PrintWriter err,
+      Map<String, String> environment,
+      Optional<BufferedReader> terminal,
+      SecureRandom random) {
+    this(out, err, environment, terminal, random, SuggestedCommands.UNCHANGED);
+  }
+
+  Shell with(SuggestedCommands ofCommand) {
+    return new Shell(out, err, environment, terminal, random, ofCommand);
   }
 
   /** A standard error that systemd's journal receives, as that of {@code adn signer serve}. */
@@ -80,7 +95,7 @@ public record Shell(
   @Override
   public void printNote(String line) {
     String level = line.startsWith("warning: ") ? levelPrefix(err, "WARN") : "";
-    err.println(level + Printable.escapeLine(line));
+    err.println(level + Printable.escapeLine(suggestions.complete(line)));
     err.flush();
   }
 

@@ -68,7 +68,8 @@ class SystemdJournalIT {
   private static String logInShell(String line, Path copy) {
     List<String> command = new ArrayList<>(List.of("bash", "-c", line, "bash"));
     command.addAll(
-        Adn.ofTests(Optional.empty(), Logging.class.getName(), List.of(), List.of(copy.toString())));
+        Adn.ofTests(
+            Optional.empty(), Logging.class.getName(), List.of(), List.of(copy.toString())));
     return Adn.run(command).err();
   }
 }

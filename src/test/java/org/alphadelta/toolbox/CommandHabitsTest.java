@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.primitives.Primitives;
 import java.io.BufferedReader;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,15 +25,18 @@ import org.alphadelta.cli.CommandList;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.cli.ProgressLine;
 import org.alphadelta.cli.Shell;
+import org.alphadelta.cli.SuggestedCommands;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.Setting;
+import org.alphadelta.signer.store.SignerHome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +65,30 @@ class CommandHabitsTest {
               assertThat(CommandTree.examples(command)).as(command.qualifiedName()).isNotEmpty();
               for (String example : command.usageMessage().footer()) {
                 tree.root().parseArgs(CommandTree.arguments(example));
+              }
+            });
+  }
+
+  @Test
+  void aSuggestionGetsTheHomeOrNodeOnlyIfItsCommandTakesIt(@TempDir Path signer)
+      throws IOException {
+    Files.createFile(SignerHome.of(signer).settingsFile());
+    List<SuggestedCommands> homes =
+        Stream.of(signer, signer.resolve("node"))
+            .map(home -> new SuggestedCommands(Optional.of(home.toString()), Optional.empty()))
+            .toList();
+    SuggestedCommands url = new SuggestedCommands(Optional.empty(), Optional.of("URL"));
+    List<String> forAnotherHome = List.of("adn chaos join", "adn cluster join");
+
+    assertThat(tree.leaves().filter(command -> !forAnotherHome.contains(command.qualifiedName())))
+        .allSatisfy(
+            command -> {
+              String line = "'" + command.qualifiedName() + "'";
+              assertThat(homes.stream().anyMatch(home -> home.complete(line).contains("--home")))
+                  .as(line)
+                  .isEqualTo(command.findOption("--home") != null);
+              if (url.complete(line).contains("--node")) {
+                assertThat(command.findOption("--node")).as(line).isNotNull();
               }
             });
   }

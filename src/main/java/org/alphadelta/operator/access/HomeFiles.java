@@ -48,6 +48,9 @@ import org.alphadelta.storage.signing.SigningHold;
 
 /** Reads and creates the files in a node's home directory. It never overwrites an existing file. */
 public final class HomeFiles {
+  /** The code of the error for a path that is not a node's home. */
+  public static final String NO_HOME = "no-home";
+
   private HomeFiles() {}
 
   /**
@@ -59,9 +62,10 @@ public final class HomeFiles {
     requireAccess(root);
     if (!home.exists()) {
       throw OperatorError.usage(
-          home.root()
-              + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
-              + "home with 'adn init'.");
+              home.root()
+                  + " is not a node's home: it has no config/adn.conf. Check the path, or create a "
+                  + "home with 'adn init'.")
+          .withCode(NO_HOME);
     }
     new FormatFile(home).requireReadable();
     return home;

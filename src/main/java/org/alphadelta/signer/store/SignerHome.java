@@ -269,7 +269,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
     return KeyFile.read(root.resolve(LINK_KEY), Passphrase.read(root.resolve(PASSPHRASE)));
   }
 
-  private Path settingsFile() {
+  public Path settingsFile() {
     return layout().signerSettings();
   }
 }

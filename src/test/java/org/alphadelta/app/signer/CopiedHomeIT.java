@@ -181,7 +181,7 @@ class CopiedHomeIT {
 
     Adn.Outcome refused = type("start --check --home %s", copy);
     assertThat(refused.exitCode()).as("%s", refused).isEqualTo(ExitCode.SAFETY_STOP);
-    assertThat(refused.toString()).contains("Repeat 'adn signer stop'");
+    assertThat(refused.toString()).contains("Repeat 'adn signer stop");
     type("signer stop --home %s --out %s --yes", copy, directory.resolve("report"));
     assertThat(type("start --check --home %s", copy).exitCode()).isZero();
   }
