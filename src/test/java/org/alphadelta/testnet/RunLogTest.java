@@ -12,7 +12,8 @@ import org.alphadelta.harness.Terminal;
 import org.junit.jupiter.api.Test;
 
 class RunLogTest {
-  private final RunLog log = new RunLog(new Typed().shell());
+  private final Typed typed = new Typed();
+  private final RunLog log = new RunLog(typed.shell());
 
   private void record(long millis, Event event) {
     log.onEvent(new Entry(0, millis, event));
@@ -31,6 +32,18 @@ class RunLogTest {
     assertThat(log.checks())
         .map(Summary.Check::verdict)
         .containsExactly(Verdict.UNKNOWN, Verdict.INVALID, Verdict.INVALID);
+  }
+
+  @Test
+  void theStoryHasSentencesAndOnlyTroubleHasTheNameOfItsCheck() {
+    log.beginStep("swap", "v1 has moved");
+    record(1, new Event.Inspected("", "split.once", true, "It was refused"));
+    record(2, new Event.Inspected("", "votes.tally", false, "Found 2"));
+
+    assertThat(typed.err())
+        .contains("] v1 has moved.\n", " It was refused.\n", "votes.tally")
+        .doesNotContain("swap", "split.once");
+    assertThat(log.checks()).map(Summary.Check::name).containsExactly("split.once", "votes.tally");
   }
 
   @Test

@@ -1,5 +1,8 @@
 package org.alphadelta.testnet;
 
+import static org.alphadelta.chaos.check.FindingPhrases.describeChain;
+import static org.alphadelta.chaos.check.FindingPhrases.formatList;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +39,7 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
   /** Compares two values. {@code passed} is the detail if they are equal. */
   void recordEqualityCheck(String id, Object found, Object expected, String passed) {
     boolean ok = found.equals(expected);
-    scene.recordInspection(id, ok, ok ? passed : "found " + found + ", expected " + expected);
+    scene.recordInspection(id, ok, ok ? passed : "Found " + found + ", expected " + expected);
   }
 
   <T> T awaitResponse(String node, String path, Class<T> type) {
@@ -57,14 +60,16 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
 
   /**
    * Checks something of several nodes. {@code passed} completes a sentence that begins with their
-   * names.
+   * names. It is in the past tense, which fits one node as well as several.
    */
   void recordCheckOfAll(String id, List<String> nodes, Predicate<String> holds, String passed) {
     List<String> wrong = nodes.stream().filter(holds.negate()).toList();
     scene.recordInspection(
         id,
         wrong.isEmpty(),
-        wrong.isEmpty() ? nodes + " " + passed : "not true of " + wrong + ": " + passed);
+        wrong.isEmpty()
+            ? formatList(nodes) + " " + passed
+            : "It is not true that " + formatList(wrong) + " " + passed);
   }
 
   /**
@@ -103,7 +108,7 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
         step + ".genesis",
         nodesOn(pair),
         node -> awaitResponse(node, "/network/genesis/hash", PairJson.class).id().equals(id),
-        "run %s, with Alpha genesis %s and Delta genesis %s"
+        "started %s, with Alpha genesis %s and Delta genesis %s"
             .formatted(generation(pair), id.alpha().brief(), id.delta().brief()));
     for (ChainKind kind : ChainKind.values()) {
       ChainName chain = ChainName.of(pair, kind);
@@ -142,8 +147,8 @@ record Inspector(Scene scene, Readings readings, RunLog log) {
           "audit.balances." + kind,
           nodes,
           node -> right.getOrDefault(node, false),
-          "serve the right %s accounts at height %s"
-              .formatted(books.accounts().size(), books.height()));
+          "served the right balances of all %s accounts at height %s of %s"
+              .formatted(books.accounts().size(), books.height(), describeChain(chain)));
     }
   }
 }

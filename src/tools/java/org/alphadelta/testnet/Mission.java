@@ -64,7 +64,7 @@ final class Mission implements Narrator {
         "It takes a few minutes. Its homes, logs and commands (commands.sh) are in " + directory);
     log.beginStep(
         "genesis",
-        "Create the keys and the genesis of %s g0, whose governors are %s"
+        "The run creates the keys and the genesis of %s g0, whose governors are %s"
             .formatted(
                 scenario.deployment().startsAs(), formatList(scenario.network().governors())));
     RunDirectory files = new RunDirectory(directory.root());
@@ -132,8 +132,7 @@ final class Mission implements Narrator {
   @Override
   public void onHomesPrepared(Scene scene) {
     log.beginStep(
-        "agreement",
-        "Start " + formatList(scenario.network().members()) + ", each in its own process");
+        "agreement", formatList(scenario.network().members()) + " start, each in its own process");
   }
 
   @Override
@@ -147,11 +146,11 @@ final class Mission implements Narrator {
         operation.name(),
         switch (operation.name()) {
           case "transfer" -> node + " sends credits to a new account";
-          case "propose" -> "Derive the new genesis from the running network";
+          case "propose" -> "The new genesis is derived from the running network";
           case "activate" ->
-              "Wait for the activation height "
+              "The chains run to the activation height "
                   + upgrade.orElseThrow().activation()
-                  + ", and for blocks after it";
+                  + ", and beyond";
           case "join" ->
               node
                   + " joins with an empty home and the "
@@ -183,7 +182,8 @@ final class Mission implements Narrator {
         default -> {}
       }
       if (++operations == scenario.operations().size()) {
-        log.beginStep("audit", "Compare the accounts on all nodes with the replayed chains");
+        log.beginStep(
+            "audit", "The run replays the chains, and compares the accounts on all nodes");
         check.checkBalances();
         checkMemory(scene);
       }
@@ -205,10 +205,13 @@ final class Mission implements Narrator {
         throw new UncheckedIOException(e);
       }
     }
+    List<String> uses =
+        mib.entrySet().stream().map(one -> one.getValue() + " on " + one.getKey()).toList();
     scene.recordInspection(
         "audit.memory",
         mib.values().stream().allMatch(one -> 0 < one && one < MAX_RESIDENT_MIB),
-        mib + " MiB, with a limit of " + MAX_RESIDENT_MIB);
+        "A node may use %s MiB of memory. They use %s"
+            .formatted(MAX_RESIDENT_MIB, formatList(uses)));
   }
 
   @Override
@@ -219,8 +222,8 @@ final class Mission implements Narrator {
     log.beginStep(
         "end",
         keep
-            ? "Verify the journals of all nodes"
-            : "Stop all nodes, read their disks and verify their journals");
+            ? "The run verifies the journals of all nodes"
+            : "The run stops all nodes, reads their disks and verifies their journals");
   }
 
   @Override
@@ -247,6 +250,6 @@ final class Mission implements Narrator {
         RunLog.JOURNALS,
         List.copyOf(log.journalVerdictsByNode().keySet()),
         node -> log.journalVerdictsByNode().getOrDefault(node, false),
-        "have a verified journal");
+        "passed the verification of their journals");
   }
 }

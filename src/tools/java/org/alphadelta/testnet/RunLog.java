@@ -41,9 +41,10 @@ final class RunLog {
     List.of(what, where, "").forEach(shell::printNote);
   }
 
+  /** Tells a step. If the step does not end, a check of this name records that. */
   void beginStep(String name, String sentence) {
     step = name;
-    printTimed("%-10s %s".formatted(name, sentence));
+    printTimed(sentence + ".");
   }
 
   void printTimed(String line) {

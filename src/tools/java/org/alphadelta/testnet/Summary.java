@@ -18,7 +18,7 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 
 /** The result of a run, as a table for users and as JSON for scripts. */
 record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) {
-  /** The result of one check: its stable name, its verdict, and the values behind it. */
+  /** The result of one check: its stable name, its verdict, and a sentence with its values. */
   record Check(String name, Verdict verdict, String detail) {
     @JsonProperty("verdict")
     String label() {
@@ -30,15 +30,14 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
       return verdict == Verdict.VALID;
     }
 
-    /** Returns the check as a line that begins with "ok", "unknown" or "FAILED". */
+    /** Returns the check as a line of the story. Only trouble needs the name, for a report. */
     String line() {
-      String word =
-          switch (verdict) {
-            case VALID -> "ok  ";
-            case UNKNOWN, NOT_CHECKED -> "unknown";
-            case INVALID -> "FAILED";
-          };
-      return word + " " + name + ": " + detail;
+      String sentence = detail.endsWith(".") ? detail : detail + ".";
+      return switch (verdict) {
+        case VALID -> "ok  " + sentence;
+        case UNKNOWN, NOT_CHECKED -> "unknown  " + sentence + " (check " + name + ")";
+        case INVALID -> "FAILED  " + sentence + " (check " + name + ")";
+      };
     }
   }
 

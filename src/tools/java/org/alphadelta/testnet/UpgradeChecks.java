@@ -86,9 +86,13 @@ record UpgradeChecks(
         .log()
         .beginStep(
             "votes",
-            "Yes from "
-                + formatList(yesVoters())
-                + (noVoters().isEmpty() ? "" : "; No from " + formatList(noVoters())));
+            formatList(yesVoters())
+                + " vote Yes"
+                + (noVoters().isEmpty()
+                    ? ""
+                    : ", while "
+                        + formatList(noVoters())
+                        + (noVoters().size() == 1 ? " votes No" : " vote No")));
   }
 
   private boolean verifyRebuiltGenesis(String voter) {
@@ -129,7 +133,12 @@ record UpgradeChecks(
             Quorum.governanceThreshold(governors.size()),
             yesVoters().size(),
             0);
-    check.recordEqualityCheck("votes.tally", found, expected, found);
+    check.recordEqualityCheck(
+        "votes.tally",
+        found,
+        expected,
+        "The chain counted a Yes from %s of the %s governors, and needs %s. All %s Yes voters are ready"
+            .formatted(approving, governors.size(), tally.needed(), yesVoters().size()));
   }
 
   /**
@@ -156,13 +165,13 @@ record UpgradeChecks(
           "swap.handover",
           yesVoters(),
           this::verifyMainnetHandover,
-          "exited once, run the mainnet build, and have the old chains in an archive");
+          "restarted once with the mainnet build, and moved the old chains to an archive");
     } else {
       check.recordCheckOfAll(
           "swap.files",
           yesVoters(),
           this::awaitAndVerifySwap,
-          "have completed the swap, and still store the old chains");
+          "completed the swap, and kept the old chains");
     }
     checkOldChainsServed();
   }
@@ -181,18 +190,22 @@ record UpgradeChecks(
         "split.minority",
         noVoters(),
         node -> storesExactly(home(node), SOURCE),
-        "continued both chains of " + check.generation(SOURCE) + ", and have no others");
+        "continued both chains of " + check.generation(SOURCE) + ", and started no others");
     Terminal.Outcome second =
         check.askNode(
             "upgrade propose --yes --params %s --home %s",
             files, home(noVoters().getFirst()).root());
+    boolean isRefused =
+        second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved");
     scene.recordInspection(
         "split.once",
-        second.exitCode() == ExitCode.NO && second.err().contains("upgrade-approved"),
-        "a second upgrade gets exit code "
-            + second.exitCode()
-            + ": "
-            + second.err().strip().lines().reduce("", (one, later) -> later));
+        isRefused,
+        isRefused
+            ? "The old chains refused a second upgrade, because they have approved one"
+            : "A second upgrade of the old chains got exit code "
+                + second.exitCode()
+                + ": "
+                + second.err().strip().lines().reduce("", (one, later) -> later));
   }
 
   private boolean awaitAndVerifySwap(String node) {
@@ -251,8 +264,8 @@ record UpgradeChecks(
           "swap.old." + chain.kind(),
           List.copyOf(keepers.keySet()),
           node -> verifyServedBlock(Objects.requireNonNull(keepers.get(node)), chain, last, hash),
-          "serve block %s of the old chain%s"
-              .formatted(last, isMainnetHandover() ? " from an archive" : ""));
+          "still served block %s of the old %s%s"
+              .formatted(last, chain.words(), isMainnetHandover() ? " from an archive" : ""));
     }
   }
 
@@ -293,7 +306,7 @@ record UpgradeChecks(
                         "journal diff %s %s",
                         homeOfPreUpgradeJournal(FIRST), homeOfPreUpgradeJournal(node))
                 : check.tryCommand("journal explain join --home %s", homeOfPreUpgradeJournal(node)),
-        "explain the upgrade or their join, and agree on every fact");
+        "explained the upgrade or the join from their journals, and agreed on every fact");
   }
 
   /** Returns the home that has a node's first journal, which a handover moves to the archive. */

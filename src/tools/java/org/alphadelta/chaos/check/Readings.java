@@ -1,5 +1,7 @@
 package org.alphadelta.chaos.check;
 
+import static org.alphadelta.chaos.check.FindingPhrases.describeChain;
+
 import com.google.common.collect.Maps;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.Quantities;
 import org.alphadelta.core.chain.BlockId;
 import org.alphadelta.core.chain.Header;
 import org.alphadelta.protocol.ledger.state.Account;
@@ -71,8 +74,8 @@ public final class Readings {
                 readingRequiringProperty(
                     "agreement",
                     true,
-                    "%s block %s is %s on all %s nodes"
-                        .formatted(chain.kind(), height, hash.brief(), nodes.size())));
+                    "Block %s of %s is the same on all %s nodes, with the hash %s"
+                        .formatted(height, describeChain(chain), nodes.size(), hash.brief())));
   }
 
   /**
@@ -91,8 +94,8 @@ public final class Readings {
         "split-rules",
         header.upgrade().equals(upgrade)
             && alphaHeight(header) == run.activationHeight(chain.pair()),
-        "block %s%s activates %s, and its next committee is %s"
-            .formatted(header.height(), anchored, named, header.nextCommittee().brief()));
+        "Block %s of %s%s activates %s"
+            .formatted(header.height(), describeChain(chain), anchored, named));
   }
 
   /** Reads that Delta's first block has waited for this Alpha height. */
@@ -103,7 +106,8 @@ public final class Readings {
                 readingRequiringProperty(
                     "delta-gated",
                     alphaHeight(first) >= gate,
-                    "Delta block 1 is anchored at Alpha block " + alphaHeight(first)));
+                    "The first block of %s has waited for Alpha block %s"
+                        .formatted(describeChain(delta), alphaHeight(first))));
   }
 
   private Stream<Transaction> transactions(ChainName chain, long after, long last) {
@@ -133,13 +137,16 @@ public final class Readings {
     return snapshotAccounts(chain)
         .filter(any -> own > 0)
         .map(books -> books.accounts().values().stream().mapToLong(Account::balance).sum())
-        .map(supply -> chain.kind() + ": " + counted + ", supply " + supply)
+        .map(
+            supply ->
+                "The credits of %s add up to %s, after %s"
+                    .formatted(describeChain(chain), Quantities.formatNumber(supply), counted))
         .map(detail -> readingRequiringProperty("credits-conserved", true, detail));
   }
 
   private String describeTransfersAcrossSplit(ChainName old, long last, long own) {
     long later = countTransfers(old, last, run.chain(old).height());
-    return "%s transfers up to block %s and %s on the new chain count, %s later ones do not"
+    return "%s transfers up to block %s of the old chain and %s on the new one. The old chain's %s later transfers do not count"
         .formatted(countTransfers(old, 0, last), last, own, later);
   }
 
