@@ -31,6 +31,11 @@ final class Tab implements AutoCloseable {
         return violations.map((v) => `${v.id}: ${v.nodes[0].html.slice(0, 200)}`);
       }""";
 
+  private static final String WIDE_TABLES =
+      """
+      [...document.querySelectorAll('.scroll:has(> table)')]
+        .filter((box) => box.scrollWidth > box.clientWidth + 1).map((box) => box.ariaLabel)""";
+
   private final Page page;
   private final List<String> problems;
   private final boolean isThorough;
@@ -84,9 +89,10 @@ final class Tab implements AutoCloseable {
   }
 
   /**
-   * Runs axe-core on the wide, light page, and checks that the narrow page does not scroll
-   * sideways. A thorough tab also runs it on the narrow, dark page, and saves screenshots of both.
-   * Assert the content first. This takes a second or two, so inspect each kind of view only once.
+   * Runs axe-core on the wide, light page, and checks that neither the narrow page nor its tables
+   * scroll sideways. A thorough tab also runs it on the narrow, dark page, and saves screenshots of
+   * both. Assert the content first. This takes a second or two, so inspect each kind of view only
+   * once.
    */
   void inspect(String name) throws IOException, URISyntaxException {
     assertThat(page.locator("h1")).hasCount(1);
@@ -119,6 +125,8 @@ final class Tab implements AutoCloseable {
     if ((boolean) page.evaluate("document.documentElement.scrollWidth > innerWidth")) {
       problems.add(name + ": scrolls sideways");
     }
+    ((List<?>) page.evaluate(WIDE_TABLES))
+        .forEach(table -> problems.add(name + ": the table " + table + " does not fit"));
   }
 
   private void logged(ConsoleMessage message) {
