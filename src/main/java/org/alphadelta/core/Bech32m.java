@@ -62,6 +62,18 @@ public final class Bech32m {
     return text.toString();
   }
 
+  /** Returns the whole bytes that the first data characters of a string encode. */
+  public static Bytes decodeStart(String characters) {
+    // Eight groups are five bytes, so the filled text needs no padding.
+    String filled = characters + "q".repeat(Math.floorMod(-characters.length(), Byte.SIZE));
+    byte[] groups = new byte[filled.length()];
+    for (int i = 0; i < groups.length; i++) {
+      groups[i] = (byte) CHARSET.indexOf(filled.charAt(i));
+    }
+    return Bytes.of(groupsToBytes(groups).orElseThrow())
+        .slice(0, characters.length() * GROUP_BITS / Byte.SIZE);
+  }
+
   public static Optional<Decoded> decode(String text) {
     boolean lower = false;
     boolean upper = false;

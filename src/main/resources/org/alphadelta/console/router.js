@@ -29,6 +29,7 @@ import { empty, failure, heading, href, loading } from './ui.js';
 const ROUTES = new Map(Object.entries({
   overview: { file: 'overview', tab: 'Overview' },
   proposals: { file: 'proposals', tab: 'Proposals' },
+  changes: { file: 'changes', tab: 'Proposals' },
   timeline: { file: 'timeline', tab: 'Timeline', fromJournal: true },
   validators: { file: 'validators', tab: 'Validators' },
   cluster: { file: 'cluster', tab: 'Cluster', needsCluster: true },

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import java.util.regex.Pattern;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.ledger.TestChains;
@@ -39,7 +40,7 @@ final class ChainChecks implements PageChecks {
 
   @Override
   public void beforeProposal(ConsoleScene scene) throws Exception {
-    Tab tab = scene.open(scene.node(), "#/validators");
+    Tab tab = scene.open(scene.node(), "console/#/validators");
     assertThat(tab.main().locator("li.signer")).hasCount(4);
     assertThat(tab.main().locator("li.signer .signed[d^=M]").first()).isAttached();
     assertThat(rows(tab, "Peers")).hasCount(3);
@@ -49,13 +50,14 @@ final class ChainChecks implements PageChecks {
     assertThat(tab.main().locator("img, script")).hasCount(0);
     assertThat(tab.main()).containsText(ConsoleScene.NONCE.hex());
     assertThat(tab.main()).containsText("4,321");
+    assertThat(tab.main()).containsText("Fee paid");
     tab.inspect("transaction");
 
     tab.main().locator("a[href^='#/blocks/alpha/']").click();
     assertThat(rows(tab, "Transactions").filter(sent(scene))).containsText("1,234");
     tab.inspect("block");
 
-    search(tab, scene.remaining().address());
+    search(tab, Address.ofAnyNetwork(scene.remaining().address()).orElseThrow().brief());
     assertThat(rows(tab, HISTORY).filter(sent(scene))).containsText("1,234");
     assertThat(tab.main().locator(".balance").first()).containsText(balanceOfRemaining(scene));
     tab.inspect("account");
@@ -97,7 +99,8 @@ final class ChainChecks implements PageChecks {
     assertThat(tab.main().locator("li.signer")).hasCount(3);
 
     search(tab, scene.transfer());
-    assertThat(tab.page()).hasURL(Pattern.compile(scene.transfer() + "\\?generation=0$"));
+    assertThat(tab.page())
+        .hasURL(Pattern.compile(scene.transfer() + "\\?network=devnet&generation=0$"));
     assertThat(tab.main().locator(".memo")).isVisible();
 
     search(tab, "1");
@@ -116,10 +119,10 @@ final class ChainChecks implements PageChecks {
         scene.node().node().get("/network/alpha/transactions").findPath("sender").asText();
     Tab tab = scene.open(scene.node(), "#/accounts/" + address);
     assertThat(rows(tab, HISTORY)).hasCount(25);
-    assertThat(rows(tab, HISTORY).first()).containsText("g1");
+    assertThat(rows(tab, HISTORY).first()).containsText("devnet, generation 1");
     tab.main().locator("a:text-is('Older')").click();
     assertThat(tab.main().locator("a:text-is('Newest')")).isVisible();
-    assertThat(rows(tab, HISTORY).last()).containsText("g0");
+    assertThat(rows(tab, HISTORY).last()).containsText("devnet, generation 0");
     tab.inspect("account-history");
   }
 

@@ -22,6 +22,7 @@ import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.api.http.RouteTable;
 import org.alphadelta.node.api.journal.BrowsingRoutes;
 import org.alphadelta.node.api.journal.LiveJournal;
+import org.alphadelta.node.api.routes.AccountRoutes;
 import org.alphadelta.node.api.routes.ChainRoutes;
 import org.alphadelta.node.api.routes.FullDiskRoutes;
 import org.alphadelta.node.api.routes.GovernanceRoutes;
@@ -109,7 +110,8 @@ public final class RestServer {
     all.addAll(new ChainRoutes(client).endpoints());
     all.addAll(new HistoryRoutes(client).endpoints());
     all.addAll(new FeedRoutes(node).endpoints());
-    all.addAll(new SearchRoutes(node).endpoints());
+    all.addAll(new AccountRoutes(client).endpoints());
+    all.addAll(new SearchRoutes(client).endpoints());
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new ValidatorRoutes(client).endpoints());

@@ -3,6 +3,7 @@ package org.alphadelta.protocol.ledger;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
@@ -25,6 +26,9 @@ public interface AccountIndex {
 
   /** Like {@link #heightsUpFrom}, from {@code most} downwards. */
   LongStream heightsDownFrom(PublicKey owner, long most);
+
+  /** Returns at most {@code limit} accounts whose keys begin with these bytes. Some may repeat. */
+  List<PublicKey> findOwnersByPrefix(Bytes prefix, int limit);
 
   /** Returns the indexes of the transfers in a covered block that paid for a new account. */
   BitSet transfersCreatingAccounts(long height);

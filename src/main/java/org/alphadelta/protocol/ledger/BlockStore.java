@@ -1,6 +1,7 @@
 package org.alphadelta.protocol.ledger;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -161,6 +162,14 @@ public interface BlockStore {
    */
   default List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
     return List.of();
+  }
+
+  /**
+   * Returns the indexes of the transfers in a block that paid for a new account, or empty if the
+   * store has not noted them. It needs no index by account.
+   */
+  default Optional<BitSet> findTransfersCreatingAccounts(long height) {
+    return Optional.empty();
   }
 
   /**

@@ -504,6 +504,11 @@ public final class LevelBlockStore implements BlockStore, AutoCloseable {
   }
 
   @Override
+  public Optional<BitSet> findTransfersCreatingAccounts(long at) {
+    return indexes.findTransfersCreatingAccounts(at);
+  }
+
+  @Override
   public ChainState state() {
     return stateAfter(height);
   }

@@ -5,8 +5,8 @@ import * as format from '../format.js';
 import { age, badge, card, empty, facts, heading, id, notice, table } from '../ui.js';
 import {
   KINDS, accountLink, ask, blockLink, chainName, generations, ifOpen, liveList, pager,
-  proposalLink, rememberLast, requireChain, selectPair, splitBadge, splitNotice, when, whole,
-  within,
+  pairName, proposalLink, rememberLast, requireChain, selectPair, splitBadge, splitNotice, when,
+  whole, within,
 } from './chain/chains.js';
 import { transactionPage, transactionTable } from './chain/transaction-list.js';
 
@@ -28,7 +28,7 @@ function openBothChains(view) {
   liveList(view, async () => {
     const pair = selectPair(view.query);
     const [alpha, delta] = await Promise.all(KINDS.map((kind) => newest(pair, kind, memory[kind])));
-    return html`${heading('Blocks', 'The newest blocks and transactions of both chains.')}
+    return html`${heading('Blocks', `The newest of both chains of ${pairName(pair)}.`)}
       ${generations(pair, ['blocks'])}
       <div class="columns">${alpha.blocks}${delta.blocks}</div>
       ${alpha.transactions} ${delta.transactions}`;

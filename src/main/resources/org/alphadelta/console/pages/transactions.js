@@ -3,7 +3,7 @@
 import { html } from '../lit.js';
 import { get, route } from '../api.js';
 import * as format from '../format.js';
-import { badge, card, facts, foreign, heading, id } from '../ui.js';
+import { badge, card, facts, foreign, heading, href, id } from '../ui.js';
 import {
   ask, blockLink, chainName, liveList, pager, requireChain, selectPair, splitBadge, splitNotice,
   whole, within,
@@ -46,7 +46,7 @@ function openTransaction(view, kind, hash) {
         ['Id', whole(hash)],
         found.successor && ['Signed again as',
           html`<a href=${`#/transactions/${kind}/${found.successor}`}>${whole(found.successor)}</a>`],
-        ...(found.transaction ? details(found.transaction) : []),
+        ...(found.transaction ? details(found) : []),
       ]))}`;
   });
 }
@@ -75,12 +75,13 @@ function status(chain, found) {
   }
 }
 
-function details(transaction) {
-  const { chain, sender, payload } = transaction;
+function details({ transaction, fee }) {
+  const { sender, payload } = transaction;
   const account = (address) =>
-    html`<a href=${within(chain, ['accounts', address])}>${whole(address)}</a>`;
+    html`<a href=${href(['accounts', address])}>${whole(address)}</a>`;
   return [
     ['Action', action(transaction)],
+    fee && ['Fee paid', format.count(fee, 'credit')],
     ['Sender', account(sender)],
     payload.recipient && ['Recipient', account(payload.recipient)],
     payload.memo && memo(payload.memo),
@@ -91,7 +92,7 @@ function details(transaction) {
     payload.idempotent && ['Idempotent', 'The sender can pay only once with this nonce.'],
     payload.recipient && ['Last valid height',
       payload.last_valid_height ? format.number(payload.last_valid_height) : 'No limit'],
-    payload.recipient && ['Highest fee', format.count(payload.max_fee ?? 0, 'credit')],
+    payload.recipient && ['Highest fee accepted', format.count(payload.max_fee ?? 0, 'credit')],
     ['Size', format.count(transaction.canonical.length / 2, 'byte')],
     ['Signature', whole(transaction.signature)],
   ];

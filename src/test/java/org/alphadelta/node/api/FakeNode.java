@@ -493,6 +493,11 @@ public final class FakeNode implements NodePort {
         world.pair.of(kind), world.state(kind), blocks, world.committee, pruned, hasCaughtUp);
   }
 
+  /** Returns Alpha with another state. */
+  LedgerView viewWith(ChainState state) {
+    return new View(world.pair.alpha(), state, world.alpha, world.committee, pruned, hasCaughtUp);
+  }
+
   private record View(
       Genesis genesis,
       ChainState state,
@@ -525,6 +530,11 @@ public final class FakeNode implements NodePort {
     @Override
     public LongStream heightsDownFrom(PublicKey owner, long most) {
       return LongStream.iterate(most, at -> at > highestUnindexedHeight(), at -> at - 1);
+    }
+
+    @Override
+    public List<PublicKey> findOwnersByPrefix(Bytes prefix, int limit) {
+      return List.of();
     }
 
     @Override

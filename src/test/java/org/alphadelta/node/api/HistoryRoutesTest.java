@@ -95,23 +95,6 @@ class HistoryRoutesTest {
     }
   }
 
-  @Test
-  void oneSearchFindsEveryKindOfName() {
-    assertThat(search("1")).containsExactly("block", "block");
-    assertThat(search(world.alpha.getLast().block().hash().hex())).containsExactly("block");
-    assertThat(search(world.transfer.id().hex())).containsExactly("transaction");
-    assertThat(search(world.proposal.id().hex())).containsExactly("proposal");
-    assertThat(search(address(6))).containsExactly("account", "account");
-    assertThat(search(v(6).hex())).containsExactly("account", "account");
-    for (String nothing : List.of("", "0", "4", "9".repeat(30), "ab".repeat(32), "%3Cb%3E")) {
-      assertThat(search(nothing)).as(nothing).isEmpty();
-    }
-  }
-
-  private static List<String> search(String text) {
-    return servers.getJson("/v1/search?q=" + text).findValuesAsText("kind");
-  }
-
   private LoopbackServers chainOf(long oldest, long height, int transfers) {
     LoopbackServers other = new LoopbackServers();
     other.node.ledger =

@@ -192,7 +192,8 @@ class WalletLiesTest {
             block.height(),
             block.hash(),
             index,
-            TransactionJson.of(block.transactions().get(index)))
+            TransactionJson.of(block.transactions().get(index)),
+            Optional.empty())
         .withChainAndProof(
             block.header().chain(),
             Optional.of(InclusionProofJson.of(CommittedBlock.of(certified)).apply(index)));

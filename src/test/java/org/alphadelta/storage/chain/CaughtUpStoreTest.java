@@ -98,9 +98,14 @@ class CaughtUpStoreTest {
         assertThat(first.proveAncestor(at, HEIGHT)).isEqualTo(full.proveAncestor(at, HEIGHT));
         assertThat(first.accountIndex().orElseThrow().transfersCreatingAccounts(at))
             .isEqualTo(full.accountIndex().orElseThrow().transfersCreatingAccounts(at));
+        assertThat(second.findTransfersCreatingAccounts(at))
+            .contains(full.accountIndex().orElseThrow().transfersCreatingAccounts(at));
       }
       assertThat(first.accountIndex().orElseThrow().heightsUpFrom(v(12), 1))
           .containsExactly(40L, 50L);
+      assertThat(
+              first.accountIndex().orElseThrow().findOwnersByPrefix(v(12).bytes().slice(0, 3), 9))
+          .containsOnly(v(12));
       assertThat(answer(first, HEIGHT - BlockStore.RECENT_BLOCKS + 1, BlockBatch.MAX_BLOCKS))
           .isEqualTo(TestChains.committed(CHAINS.alphaBlocks.subList(140, HEIGHT)));
     }

@@ -3,7 +3,6 @@ package org.alphadelta.node.api.feed;
 import java.util.List;
 import java.util.function.Predicate;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.feed.FeedCursor.Scope;
 import org.alphadelta.node.api.http.Answer;
@@ -85,10 +84,6 @@ public record FeedRoutes(NodePort node) {
               Status.NOT_FOUND, "other-network", Call.truncate(named), "network or " + running)
           .toException();
     }
-    String text = call.pathParam("address");
-    return Call.parseKey(
-        "address",
-        Address.ofAnyNetwork(text).map(Address::network).filter(isReached).orElse(running),
-        text);
+    return Call.parseKeyUpTo("address", running, call.pathParam("address"));
   }
 }

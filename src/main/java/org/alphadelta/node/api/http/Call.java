@@ -261,6 +261,20 @@ public record Call(
             name, text, "an address of " + network, t -> Address.parse(network, t).key());
   }
 
+  /**
+   * Like {@link #parseKey}, but also takes an address of an earlier network, because its key lives
+   * on. An address of a later network is refused, so that test credits never show under it.
+   */
+  public static PublicKey parseKeyUpTo(String name, NetworkId running, String text) {
+    return parseKey(
+        name,
+        Address.ofAnyNetwork(text)
+            .map(Address::network)
+            .filter(network -> !network.isLaterThan(running))
+            .orElse(running),
+        text);
+  }
+
   public static long parseNumber(String name, String found, long least, long most) {
     String form = "a whole number from " + least + " to " + most;
     long value = parseOrReject(name, found, form, Digits::toLong);

@@ -296,6 +296,7 @@ public interface ChainApi {
    * @param chain the chain of its block
    * @param proof present on request, if the node stores the block
    * @param successor the newest attempt, if this node has signed an idempotent order again
+   * @param fee the credits that it has paid as a fee, if the node stores the block and can tell
    */
   record TransactionStatusJson(
       TransactionStatus status,
@@ -307,11 +308,22 @@ public interface ChainApi {
       @JsonInclude(NON_ABSENT) Optional<DropJson> dropped,
       @JsonInclude(NON_ABSENT) Optional<ChainIdJson> chain,
       @JsonInclude(NON_ABSENT) Optional<InclusionProofJson> proof,
-      @JsonInclude(NON_ABSENT) Optional<Hash> successor) {
+      @JsonInclude(NON_ABSENT) Optional<Hash> successor,
+      @JsonInclude(NON_ABSENT) Optional<Long> fee) {
 
     public TransactionStatusJson withSuccessor(Optional<Hash> newest) {
       return new TransactionStatusJson(
-          status, height, block, index, transaction, expiresInMs, dropped, chain, proof, newest);
+          status,
+          height,
+          block,
+          index,
+          transaction,
+          expiresInMs,
+          dropped,
+          chain,
+          proof,
+          newest,
+          fee);
     }
 
     /** Adds the chain that holds the transaction, and its proof. */
@@ -327,7 +339,8 @@ public interface ChainApi {
           dropped,
           Optional.of(ChainIdJson.of(holder)),
           inclusion,
-          successor);
+          successor,
+          fee);
     }
 
     /** Returns this status for a transaction that has, or has not, missed its chain's split. */
@@ -342,11 +355,12 @@ public interface ChainApi {
           dropped,
           chain,
           proof,
-          successor);
+          successor,
+          fee);
     }
 
     public static TransactionStatusJson included(
-        long height, Hash block, int index, TransactionJson transaction) {
+        long height, Hash block, int index, TransactionJson transaction, Optional<Long> fee) {
       return new TransactionStatusJson(
           TransactionStatus.INCLUDED,
           Optional.of(height),
@@ -357,7 +371,8 @@ public interface ChainApi {
           empty(),
           empty(),
           empty(),
-          empty());
+          empty(),
+          fee);
     }
 
     public static TransactionStatusJson pruned(long height, Optional<Hash> block) {
@@ -365,6 +380,7 @@ public interface ChainApi {
           TransactionStatus.PRUNED,
           Optional.of(height),
           block,
+          empty(),
           empty(),
           empty(),
           empty(),
@@ -382,6 +398,7 @@ public interface ChainApi {
           empty(),
           Optional.of(transaction),
           Optional.of(expiresInMs),
+          empty(),
           empty(),
           empty(),
           empty(),
@@ -409,6 +426,7 @@ public interface ChainApi {
           empty(),
           empty(),
           Optional.of(drop),
+          empty(),
           empty(),
           empty(),
           empty());

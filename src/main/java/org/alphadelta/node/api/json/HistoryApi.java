@@ -74,14 +74,22 @@ public interface HistoryApi {
   /** A transaction with the height and the time of its block. */
   record IncludedJson(long height, @Numeric long timeMillis, TransactionJson transaction) {}
 
-  /** What a search has found. */
-  record MatchesJson(List<MatchJson> matches) {}
+  /**
+   * What a search has found, the newest generation first.
+   *
+   * @param incomplete whether a limit has ended the search, so that more may match
+   */
+  record MatchesJson(
+      List<MatchJson> matches, @JsonInclude(NON_ABSENT) Optional<Boolean> incomplete) {}
 
   /**
    * One result of a search.
    *
-   * @param kind "block", "transaction", "proposal" or "account"
-   * @param id the block's height, the id of the transaction or proposal, or the account's address
+   * @param kind "block", "transaction", "proposal" for an upgrade, "change" for a proposal of
+   *     validators or parameters, "genesis", "account" or "peer"
+   * @param chain the newest chain for an account or a peer, which belong to all
+   * @param id the block's height, the account's address on that chain, or else the whole id, hash
+   *     or node key
    */
   record MatchJson(
       String kind,

@@ -47,6 +47,30 @@ public interface StateApi {
       @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
 
   /**
+   * One key on all chains that a node stores. None of it is proven.
+   *
+   * @param address the key's address on the node's network
+   * @param balances one for each open chain, the newest generation first
+   */
+  record BalancesJson(Address address, List<ChainBalanceJson> balances) {}
+
+  /**
+   * An account after the block at {@code height}.
+   *
+   * @param address the key's address on this chain's network
+   * @param replaced whether an upgrade has replaced the chain, so that this is no current balance
+   * @param nextSequence empty if the key has no account on this chain
+   */
+  record ChainBalanceJson(
+      ChainIdJson chain,
+      Address address,
+      boolean replaced,
+      long height,
+      long balance,
+      Optional<Long> nextSequence,
+      @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {}
+
+  /**
    * The number of a chain's accounts and the sum of their balances in credits, after the block at
    * {@code height}.
    */

@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
+import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.codec.Decoded;
 import org.alphadelta.node.api.http.Answer;
@@ -42,6 +43,7 @@ import org.alphadelta.protocol.ledger.pool.DropReasons;
 import org.alphadelta.protocol.ledger.pool.TransactionFate;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.transaction.BlockLimits;
+import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
 /** Routes that read blocks, committees and transactions, and that submit signed transactions. */
@@ -305,7 +307,7 @@ public record ChainRoutes(NodeClient client) {
     Optional<CommittedBlock> committed = view.block(height);
     TransactionStatusJson status =
         committed
-            .map(one -> includedStatus(one.block(), id))
+            .map(one -> includedStatus(view, one.block(), id))
             .orElseGet(() -> TransactionStatusJson.pruned(height, view.hash(height)))
             .withAfterSplit(afterSplit);
     Optional<InclusionProofJson> proof =
@@ -315,14 +317,28 @@ public record ChainRoutes(NodeClient client) {
     return status.withChainAndProof(view.chain(), proof);
   }
 
-  private static TransactionStatusJson includedStatus(Block block, Hash id) {
+  private static TransactionStatusJson includedStatus(LedgerView view, Block block, Hash id) {
     int index = Json.mapList(block.transactions(), SignedTransaction::id).indexOf(id);
     if (index < 0) {
       throw new IllegalStateException(
           "the transaction index points to block " + block.height() + ", which lacks " + id);
     }
     TransactionJson transaction = TransactionJson.of(block.transactions().get(index));
-    return TransactionStatusJson.included(block.height(), block.hash(), index, transaction);
+    return TransactionStatusJson.included(
+        block.height(), block.hash(), index, transaction, findPaidFee(view, block, index));
+  }
+
+  /** Is empty for a block of an early release, whose store did not note new accounts. */
+  private static Optional<Long> findPaidFee(LedgerView view, Block block, int index) {
+    Payload payload = block.transactions().get(index).transaction().payload();
+    if (!(payload instanceof Payload.TransferPublic transfer)) {
+      return Optional.of(0L);
+    }
+    ChainParameters prices = view.parametersAt(block.height());
+    return prices.newAccountFee() == 0
+        ? Optional.of(transfer.fee(prices, false))
+        : view.findTransfersCreatingAccounts(block.height())
+            .map(creating -> transfer.fee(prices, creating.get(index)));
   }
 
   private Answer serveAvailableAccount(Call call) {

@@ -3,6 +3,7 @@ package org.alphadelta.node.api.routes;
 import static com.google.common.base.Strings.lenientFormat;
 import static org.alphadelta.node.api.http.RouteTable.await;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.alphadelta.core.chain.ChainId;
@@ -139,6 +140,15 @@ public final class NodeClient {
         .view(signed.transaction().chain())
         .filter(view -> view.wasNotIncludedBySplit(signed.id()))
         .isPresent();
+  }
+
+  /** Returns all open chains: the running pair, and then ever earlier ones. */
+  List<LedgerView> listViews() {
+    return await(node.pairs()).stream()
+        .map(PairSelector::of)
+        .flatMap(
+            pair -> Stream.of(ChainKind.values()).flatMap(kind -> findView(pair, kind).stream()))
+        .toList();
   }
 
   /**

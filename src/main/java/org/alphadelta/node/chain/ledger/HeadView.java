@@ -1,5 +1,6 @@
 package org.alphadelta.node.chain.ledger;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -102,6 +103,11 @@ public interface HeadView extends LedgerView {
   @Override
   default List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
     return store().findHashesByPrefix(prefix, limit);
+  }
+
+  @Override
+  default Optional<BitSet> findTransfersCreatingAccounts(long height) {
+    return store().findTransfersCreatingAccounts(height);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package org.alphadelta.node.chain.ledger;
 
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -146,6 +147,11 @@ public interface LedgerView {
    */
   default List<Hash> findHashesByPrefix(Bytes prefix, int limit) {
     return List.of();
+  }
+
+  /** See {@link org.alphadelta.protocol.ledger.BlockStore#findTransfersCreatingAccounts}. */
+  default Optional<BitSet> findTransfersCreatingAccounts(long height) {
+    return Optional.empty();
   }
 
   /** Returns the current or former committee of this chain that has the given hash. */

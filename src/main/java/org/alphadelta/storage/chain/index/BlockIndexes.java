@@ -265,6 +265,11 @@ public final class BlockIndexes {
     return accounts.map(ByAccount::new);
   }
 
+  public Optional<BitSet> findTransfersCreatingAccounts(long height) {
+    BitSet found = source.newAccounts().apply(height); // Read first, because pruning may pass it.
+    return height > accountIndexFloorHeight() ? Optional.of(found) : Optional.empty();
+  }
+
   /** Returns the height above which the store has the blocks, and knows their new accounts. */
   private long accountIndexFloorHeight() {
     long head = store.height(); // Read first, because the next append writes the record.
@@ -420,6 +425,13 @@ public final class BlockIndexes {
     private long findHeightAtOrBelow(PublicKey owner, long from) {
       return lookUpOrStartIndexing(() -> index.findNearestHeight(owner.bytes(), from, false))
           .orElse(END);
+    }
+
+    @Override
+    public List<PublicKey> findOwnersByPrefix(Bytes prefix, int limit) {
+      return lookUpOrStartIndexing(() -> index.findByPrefix(prefix, limit)).stream()
+          .map(PublicKey::new)
+          .toList();
     }
 
     @Override

@@ -3,7 +3,7 @@ import { html, nothing } from '../../lit.js';
 import { get, route } from '../../api.js';
 import * as format from '../../format.js';
 import { age, badge, empty, foreign, href, id, notice, table } from '../../ui.js';
-import { accountLink, blockLink, pairName, within } from './chains.js';
+import { accountLink, blockLink, chainName, pairName, within } from './chains.js';
 import { memoPreview } from './transaction-list.js';
 
 const ENTRIES_PER_PAGE = 25;
@@ -13,7 +13,7 @@ const MAX_REQUESTS = 5;
 /** Returns a function that loads and shows the page at `query.cursor`. */
 export function accountHistory(address, query) {
   const turn = (cursor, text) =>
-    html`<a class="button" href=${href(['accounts', address], { ...query, cursor })}>${text}</a>`;
+    html`<a class="button" href=${href(['accounts', address], { cursor })}>${text}</a>`;
   let page;
   return async () => {
     const isFixed = page?.refusal ? page.refusal.code === 'index-off' : page && query.cursor;
@@ -57,8 +57,8 @@ function whyIncomplete({ code, message, hint }) {
 function entryTable(entries) {
   const link = ({ chain, transaction }) => (transaction
     ? id(transaction.id, within(chain, ['transactions', chain.chain, transaction.id])) : nothing);
-  const block = ({ chain, height }) => html`${format.label(chain.chain)} g${chain.generation},
-    ${height === '0' ? 'genesis' : blockLink(chain, height, `block ${format.number(height)}`)}`;
+  const block = ({ chain, height }) => html`${chainName(chain)},
+    ${height === '0' ? 'genesis' : blockLink(chain, height, `block\u00a0${format.number(height)}`)}`;
   const entry = (one) => html`${event(one)}
     <div class="narrow-only muted small">${block(one)}<br>${link(one)}</div>`;
   const time = ({ time_millis: millis }) => (millis ? age(millis) : nothing);
@@ -66,7 +66,7 @@ function entryTable(entries) {
     { title: 'Id', cell: link, class: 'wide-only' },
     { title: 'Entry', cell: entry },
     { title: 'Credits', cell: change, class: 'numeric' },
-    { title: 'Block', cell: block, class: 'numeric wide-only' },
+    { title: 'Block', cell: block, class: 'wide-only' },
     { title: 'Age', cell: time, class: 'numeric wide-only' },
   ], entries, (one) => one.transaction?.id ?? `${one.type} ${one.chain.genesis_hash}`);
 }

@@ -76,10 +76,9 @@ export function liveList(view, load) {
   });
 }
 
-/** Returns a view's address. It names the generation, so it stays right after an upgrade. */
+/** Returns a view's address. It names the pair, so it stays right after any upgrade. */
 export function within({ network, generation }, segments, query = {}) {
-  const other = network === node.status.network ? undefined : network;
-  return href(segments, { ...query, network: other, generation });
+  return href(segments, { ...query, network, generation });
 }
 
 /** A block's height as a link. */
@@ -87,10 +86,9 @@ export function blockLink(chain, height, text = format.number(height)) {
   return html`<a href=${within(chain, ['blocks', chain.chain, height])}>${text}</a>`;
 }
 
-/** A shortened address as a link to its account. */
+/** A shortened address as a link to its account, whose page is the same for every chain. */
 export function accountLink(chain, address) {
-  const segments = ['accounts', address];
-  return id(address, isCurrent(chain) ? href(segments) : within(chain, segments));
+  return id(address, href(['accounts', address]));
 }
 
 /** A shortened proposal id as a link. */
@@ -119,10 +117,8 @@ export function choices(name, all) {
 export function generations(pair, segments, query = {}) {
   const stored = node.status.chains.filter((chain) => chain.chain === 'alpha');
   if (stored.length < 2) return nothing;
-  const name = ({ network, generation }) =>
-    `${network === node.status.network ? 'Generation' : `${network}, generation`} ${generation}`;
   return choices('Generation', stored.map((chain) => ({
-    text: isCurrent(chain) ? `${name(chain)} (current)` : name(chain),
+    text: isCurrent(chain) ? `${pairName(chain)} (current)` : pairName(chain),
     address: isCurrent(chain) ? href(segments, query) : within(chain, segments, query),
     isSelected: chain.network === pair.network && chain.generation === pair.generation,
   })));

@@ -9,6 +9,7 @@ const MEMO_PREVIEW_CHARACTERS = 60;
 /** Says what a transaction does, without its sender. */
 export function action({ chain, payload }) {
   const proposal = () => proposalLink(chain, payload.proposal);
+  const change = () => id(payload.change, within(chain, ['changes', payload.change]));
   switch (payload.type) {
     case 'transfer_public':
       return html`Sends ${format.count(payload.amount, 'credit')} to
@@ -26,9 +27,9 @@ export function action({ chain, payload }) {
     case 'propose_change':
       return html`Asks to ${foreign(payload.summary)}`;
     case 'vote_on_change':
-      return html`Votes ${format.label(payload.ballot)} on validator change ${foreign(payload.change.slice(0, 8))}`;
+      return html`Votes ${format.label(payload.ballot)} on proposal ${change()}`;
     case 'confirm_sync':
-      return html`Confirms block ${format.number(payload.height)} for validator change ${foreign(payload.change.slice(0, 8))}`;
+      return html`Confirms block ${format.number(payload.height)} for proposal ${change()}`;
     default:
       return foreign(payload.type);
   }
