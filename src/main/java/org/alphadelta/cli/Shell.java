@@ -15,6 +15,7 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
+import org.alphadelta.core.log.SystemdJournal;
 import org.alphadelta.operator.access.OperatorShell;
 
 /**
@@ -23,23 +24,52 @@ import org.alphadelta.operator.access.OperatorShell;
  * @param out receives the command's result
  * @param err receives messages and prompts
  * @param terminal the user's input; empty unless the command runs in a terminal
+ * @param suggestions completes the commands that notes suggest
  */
 public record Shell(
     PrintWriter out,
     PrintWriter err,
     Map<String, String> environment,
     Optional<BufferedReader> terminal,
-    SecureRandom random)
+    SecureRandom random,
+    SuggestedCommands suggestions)
     implements OperatorShell {
   public Shell {
     environment = Map.copyOf(environment);
+  }
+
+  public Shell(
+      PrintWriter out,
+      PrintWriter err,
+      Map<String, String> environment,
+      Optional<BufferedReader> terminal,
+      SecureRandom random) {
+    this(out, err, environment, terminal, random, SuggestedCommands.UNCHANGED);
+  }
+
+  Shell with(SuggestedCommands ofCommand) {
+    return new Shell(out, err, environment, terminal, random, ofCommand);
+  }
+
+  /** A standard error that systemd's journal receives, as that of {@code adn signer serve}. */
+  private static final class ToJournal extends PrintWriter {
+    ToJournal() {
+      super(System.err, true, StandardCharsets.UTF_8);
+    }
+  }
+
+  /** Returns what begins a line of this log level on {@code err}, which is usually nothing. */
+  static String levelPrefix(PrintWriter err, String level) {
+    return err instanceof ToJournal ? SystemdJournal.prefixOf(level) : "";
   }
 
   /** Returns a shell with the standard streams and environment of this process. */
   public static Shell ofProcess() {
     return new Shell(
         StandardOutput.ofProcess(),
-        new PrintWriter(System.err, true, StandardCharsets.UTF_8),
+        SystemdJournal.receivesStandardError()
+            ? new ToJournal()
+            : new PrintWriter(System.err, true, StandardCharsets.UTF_8),
         System.getenv(),
         isTerminal()
             ? Optional.of(
@@ -64,7 +94,8 @@ public record Shell(
   /** Prints a message to stderr as one line, with control characters escaped. */
   @Override
   public void printNote(String line) {
-    err.println(Printable.escapeLine(line));
+    String level = line.startsWith("warning: ") ? levelPrefix(err, "WARN") : "";
+    err.println(level + Printable.escapeLine(suggestions.complete(line)));
     err.flush();
   }
 
