@@ -70,7 +70,7 @@ function search() {
   };
   return html`<form role="search" @submit=${submit}>
     <input name="q" type="search" aria-label="Search" autocomplete="off" spellcheck="false"
-      placeholder="Search for a height, hash or address">
+      placeholder="Search for a name, height or id">
   </form>`;
 }
 

@@ -2,9 +2,9 @@
 import { html, nothing } from '../lit.js';
 import { route } from '../api.js';
 import * as format from '../format.js';
-import { age, badge, card, empty, facts, heading, id, notice, table } from '../ui.js';
+import { account, age, badge, card, empty, facts, heading, id, notice, table } from '../ui.js';
 import {
-  KINDS, accountLink, ask, blockLink, chainName, generations, ifOpen, liveList, pager,
+  KINDS, ask, blockLink, chainName, generations, ifOpen, liveList, pager,
   pairName, proposalLink, rememberLast, requireChain, selectPair, splitBadge, splitNotice, when,
   whole, within,
 } from './chain/chains.js';
@@ -78,7 +78,7 @@ function blockTable({ chain, blocks, height }, details) {
     html`<span class=${count ? '' : 'muted'}>${format.number(count)}</span>`;
   return table(`${format.label(chain.chain)} blocks`, [
     { title: 'Height', cell: name },
-    { title: 'Proposer', cell: (block) => accountLink(chain, block.proposer), class: 'wide-only' },
+    { title: 'Proposer', cell: (block) => account(block.proposer), class: 'wide-only' },
     ...details,
     { title: 'Transactions', cell: transactions, class: 'numeric' },
     { title: 'Age', cell: (block) => age(block.time_millis), class: 'numeric age' },
@@ -122,7 +122,7 @@ function headerFacts(chain, { hash, header }) {
   return facts([
     ['Hash', whole(hash)],
     ['Time', when(header.time_millis)],
-    ['Proposer', accountLink(chain, header.proposer)],
+    ['Proposer', account(header.proposer)],
     header.anchor && ['Refers to', anchor(header.anchor)],
     [header.height === '1' ? 'Genesis' : 'Previous block', whole(header.previous)],
     ['State root', whole(header.state_root)],
@@ -158,5 +158,5 @@ function signers(chain, certificate) {
       Decided in round ${round} with ${format.count(signatures.length, 'signature')}. A certificate
       needs more than two thirds of the committee, so it may leave out validators that also voted.
     </p>
-    <p class="row signers">${signatures.map(({ validator }) => accountLink(chain, validator))}</p>`;
+    <p class="row signers">${signatures.map(({ validator }) => account(validator))}</p>`;
 }

@@ -3,10 +3,10 @@
 import { html, nothing } from '../lit.js';
 import * as format from '../format.js';
 import {
-  card, empty, facts, foreign, heading, href, id, notice, rationale, stylesheet, table,
+  account, card, empty, facts, foreign, heading, href, id, notice, rationale, stylesheet, table,
 } from '../ui.js';
 import { get, node } from '../api.js';
-import { accountLink, blockLink, pairName, whole, within } from './chain/chains.js';
+import { blockLink, pairName, whole, within } from './chain/chains.js';
 import { parameterCard } from './chain/committee.js';
 import { changesCard } from './proposals/changes.js';
 import { ProposalReader } from './proposals/reader.js';
@@ -82,7 +82,7 @@ function columns(chain) {
     { title: 'Status', cell: (row) => html`${statusBadge(row, chain)} ${balancesBadge(row)}` },
     { title: 'Title', class: 'wide-only', cell: (row) => foreign(row.rationale?.title ?? '') },
     { title: 'Upgrade to', class: 'wide-only', cell: targetName },
-    { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
+    { title: 'Proposer', class: 'wide-only', cell: (row) => account(row.proposer) },
     { title: 'Yes votes', class: 'wide-only', cell: votes },
     { ...heightColumn('Voting ends', 'voting_ends_height'), class: 'numeric wide-only' },
     heightColumn('Activation', 'activation_height'),
@@ -168,7 +168,7 @@ function termsCard(review) {
   const deadline = (height) => `Height ${format.number(height)}`;
   return card('Terms', facts([
     ['Id', whole(proposal.proposal_id)],
-    ['Proposer', accountLink(chain, proposal.proposer)],
+    ['Proposer', account(proposal.proposer)],
     ['Proposed', html`Height ${blockLink(chain, proposal.created_at_height)}`],
     ['Voting ends', deadline(tally.voting_ends_height)],
     ['Readiness due', proposal.readiness_required ? deadline(tally.freeze_height) : 'Not needed'],

@@ -2,8 +2,8 @@
 import { html, nothing } from '../../lit.js';
 import { get, route } from '../../api.js';
 import * as format from '../../format.js';
-import { age, badge, empty, foreign, href, id, notice, table } from '../../ui.js';
-import { accountLink, blockLink, chainName, pairName, within } from './chains.js';
+import { account, age, badge, empty, foreign, href, id, notice, table } from '../../ui.js';
+import { blockLink, chainName, pairName, within } from './chains.js';
 import { memoPreview } from './transaction-list.js';
 
 const ENTRIES_PER_PAGE = 25;
@@ -80,8 +80,8 @@ function event(entry) {
   if (entry.type === 'balance') return `Starts with ${format.count(entry.balance, 'credit')}`;
   const { chain, sender, payload } = entry.transaction;
   return html`${entry.debit === '0'
-    ? html`Received from ${accountLink(chain, sender)}`
-    : html`Sent ${format.number(payload.amount)} to ${accountLink(chain, payload.recipient)}, with a
+    ? html`Received from ${account(sender)}`
+    : html`Sent ${format.number(payload.amount)} to ${account(payload.recipient)}, with a
       fee of ${format.number(entry.fee)}`} ${memoPreview(payload)}`;
 }
 

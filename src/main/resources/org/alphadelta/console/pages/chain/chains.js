@@ -86,11 +86,6 @@ export function blockLink(chain, height, text = format.number(height)) {
   return html`<a href=${within(chain, ['blocks', chain.chain, height])}>${text}</a>`;
 }
 
-/** A shortened address as a link to its account, whose page is the same for every chain. */
-export function accountLink(chain, address) {
-  return id(address, href(['accounts', address]));
-}
-
 /** A shortened proposal id as a link. */
 export function proposalLink(chain, proposal) {
   return id(proposal, within(chain, ['proposals', proposal]));

@@ -6,7 +6,7 @@ import {
   account, badge, bar, card, empty, foreign, href, id, notice, rationale, stylesheet, table,
 } from '../../ui.js';
 import { differences, parameterRows, value } from '../proposals/changes.js';
-import { accountLink, isCurrent, pairName } from './chains.js';
+import { isCurrent, pairName } from './chains.js';
 
 await stylesheet(new URL('../proposals/proposals.css', import.meta.url));
 
@@ -45,7 +45,7 @@ export function parameterCard({ chain, changes, next_skip: hasOlder }) {
     { title: 'Status', cell: status },
     { title: 'Change', cell: what },
     { title: 'Title', class: 'wide-only', cell: (row) => foreign(row.rationale?.title ?? '') },
-    { title: 'Proposer', class: 'wide-only', cell: (row) => accountLink(chain, row.proposer) },
+    { title: 'Proposer', class: 'wide-only', cell: (row) => account(row.proposer) },
     height('Voting ends', 'voting_ends_height'),
     height('In force from', 'effective_height'),
   ], changes, (row) => row.change_id)} ${hasOlder ? OLDER : nothing}`);

@@ -2,8 +2,8 @@
 import { html, nothing, repeat, svg } from '../../lit.js';
 import { node } from '../../api.js';
 import * as format from '../../format.js';
-import { badge } from '../../ui.js';
-import { accountLink, blockLink, within } from './chains.js';
+import { account, badge } from '../../ui.js';
+import { blockLink, within } from './chains.js';
 
 /** The number of blocks in the grid. */
 export const COLUMNS = 60;
@@ -47,7 +47,7 @@ function row(signatures, validator) {
   const isUnknown = tally(validator, '?') && !tally(validator, 'svm');
   return html`<li class="signer">
     <span class="row who">
-      ${accountLink(signatures.chain, address)}
+      ${account(address)}
       <span class="muted small">${member ? format.label(role) : 'Has left'}</span>
       ${validator.first_key === node.status.first_key ? badge('This node', 'info') : nothing}
       ${node.status.offenders.includes(address) ? badge('Evidence', 'bad') : nothing}

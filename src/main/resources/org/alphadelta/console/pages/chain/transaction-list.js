@@ -1,8 +1,8 @@
 // Transactions in words and in tables.
 import { html, nothing } from '../../lit.js';
 import * as format from '../../format.js';
-import { age, empty, foreign, id, table } from '../../ui.js';
-import { accountLink, blockLink, proposalLink, splitBadge, within } from './chains.js';
+import { account, age, empty, foreign, id, table } from '../../ui.js';
+import { blockLink, proposalLink, splitBadge, within } from './chains.js';
 
 const MEMO_PREVIEW_CHARACTERS = 60;
 
@@ -13,7 +13,7 @@ export function action({ chain, payload }) {
   switch (payload.type) {
     case 'transfer_public':
       return html`Sends ${format.count(payload.amount, 'credit')} to
-        ${accountLink(chain, payload.recipient)}`;
+        ${account(payload.recipient)}`;
     case 'submit_proposal':
       return html`Proposes an upgrade to ${payload.terms.target_network}, generation
         ${payload.terms.target_generation}, at height
@@ -58,7 +58,7 @@ export function memoPreview({ memo }) {
 export function transactionTable(name, rows) {
   const link = ({ transaction: { id: hash, chain } }) =>
     id(hash, within(chain, ['transactions', chain.chain, hash]));
-  const sender = ({ transaction }) => accountLink(transaction.chain, transaction.sender);
+  const sender = ({ transaction }) => account(transaction.sender);
   const effect = (row) => html`<span class="narrow-only">${sender(row)}</span>
     ${action(row.transaction)} ${splitBadge(row.transaction)}
     ${memoPreview(row.transaction.payload)}`;

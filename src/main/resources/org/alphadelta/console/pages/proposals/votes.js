@@ -2,8 +2,8 @@
 import { html, nothing } from '../../lit.js';
 import { node } from '../../api.js';
 import * as format from '../../format.js';
-import { badge, bar, card, table } from '../../ui.js';
-import { accountLink, within } from '../chain/chains.js';
+import { account, badge, bar, card, table } from '../../ui.js';
+import { within } from '../chain/chains.js';
 
 const TONES = { yes: 'good', no: 'bad', abstain: 'neutral' };
 
@@ -71,7 +71,7 @@ export function votersCard(review) {
   const ready = votes.filter((vote) => vote.readiness?.matches).length;
   const fate = tally.status === 'approved' ? 'In the upgrade' : 'If approved';
   return card('Validators', table('Votes of the validators', [
-    { title: 'Validator', cell: (voter) => identity(chain, voter) },
+    { title: 'Validator', cell: (voter) => identity(voter) },
     { title: 'Vote', cell: (voter) => ballot(chain, voter) },
     { title: 'Readiness', class: 'wide-only', cell: (voter) => readiness(review, voter) },
     { title: fate, class: 'wide-only', cell: (voter) => destination(review, voter) },
@@ -80,8 +80,8 @@ export function votersCard(review) {
   </span>`);
 }
 
-function identity(chain, { address, first_key: firstKey, role }) {
-  return html`${accountLink(chain, address)} <span class="muted small">${role}</span>
+function identity({ address, first_key: firstKey, role }) {
+  return html`${account(address)} <span class="muted small">${role}</span>
     ${firstKey === node.status.first_key ? badge('This node', 'info') : nothing}`;
 }
 
