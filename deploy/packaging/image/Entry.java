@@ -2,10 +2,12 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +25,8 @@ import java.util.stream.Stream;
  */
 final class Entry {
   private static final Path INSTALLATION = Path.of("/usr/lib/adn");
-  private static final Pattern MAINNET =
-      Pattern.compile("(?m)^\\s*adn\\.network\\s*[=:]\\s*\"?mainnet");
+  private static final Pattern NETWORK = Pattern.compile("(?m)(?:^|[.{,])network[=:]([a-z]+)");
+  private static final int MAX_CONFIG_BYTES = 1 << 20;
 
   private static final Pattern INTACT_POINTER = Pattern.compile("(mainnet|testnet|devnet) ");
 
@@ -104,9 +106,20 @@ final class Entry {
     if (arguments.indexOf("init") == 0) {
       network = option("--network", network);
     }
-    return network.isEmpty()
-        ? MAINNET.matcher(textOf(home.resolve("config/adn.conf"))).find()
-        : network.equals("mainnet");
+    return (network.isEmpty() ? readNetwork() : network).equals("mainnet");
+  }
+
+  /** Returns the last value of adn.network, also from a block. Of UTF-16, ASCII is enough. */
+  private String readNetwork() {
+    try (InputStream in = Files.newInputStream(home.resolve("config/adn.conf"))) {
+      String text =
+          new String(in.readNBytes(MAX_CONFIG_BYTES), StandardCharsets.US_ASCII)
+              .replaceAll("[^\n\r!#-~]", "")
+              .replaceAll("(#|//).*", "");
+      return NETWORK.matcher(text).results().map(one -> one.group(1)).reduce("", (a, last) -> last);
+    } catch (IOException unreadable) {
+      return "";
+    }
   }
 
   /**

@@ -354,7 +354,7 @@ final class StartCommand extends AdnCommand {
       throw new OperatorError(ExitCode.OTHER_BUILD, "this home runs " + mainnet.get());
     }
     NetworkId network = HomeFiles.readCurrentNetwork(config);
-    // The launcher sees adn.network only in the form that 'adn init' writes.
+    // The launcher does not see adn.network in an included file.
     if (network == MainnetHandover.TARGET
         && !context().canRun(network)
         && Launcher.ofProcessIfItChose().isPresent()) {

@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -35,6 +36,10 @@ class BuildChoiceIT {
     write("testnet/chains/current", "testnet 0");
     write("testnet/config/adn.conf", "adn.network = mainnet");
     write("new home/config/adn.conf", "adn.network = \"mainnet\"");
+    write("nested/config/adn.conf", "adn { role = observer, \"network\" : mainnet } # devnet");
+    write("changed/config/adn.conf", "adn.network = mainnet\nadn {\n\tnetwork = testnet\n}");
+    write("noted/config/adn.conf", "adn.network = testnet // adn.network = mainnet");
+    Files.writeString(write("wide/config/adn.conf", ""), "adn.network = mainnet\r\n", UTF_16);
     write("damaged/chains/current", "lainnet 0");
     write("damaged/config/adn.conf", "adn.network = mainnet");
   }
@@ -50,6 +55,10 @@ class BuildChoiceIT {
           ADN_HOME=handed adn status                                 | mainnet
           ADN_HOME=handed adn start --home testnet                   | network-upgrades
           adn start --home 'new home'                                | mainnet
+          adn start --check --home nested                            | mainnet
+          adn start --check --home wide                              | mainnet
+          adn start --home changed                                   | network-upgrades
+          adn start --home noted                                     | network-upgrades
           adn start --home damaged                                   | mainnet
           ADN_NETWORK=testnet adn start --home damaged               | network-upgrades
           adn start --home nowhere                                   | network-upgrades
