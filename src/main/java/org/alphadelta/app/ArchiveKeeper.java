@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
+import org.alphadelta.storage.disk.Volumes;
 
 /**
  * Runs the archive of a mainnet home as a child process, and restarts it after a failure. Nothing
@@ -55,7 +57,7 @@ final class ArchiveKeeper {
   private Optional<Process> child = Optional.empty();
   private boolean isEnding;
 
-  private ArchiveKeeper(Launcher launcher, NodeConfig config, int peerPort, int restPort) {
+  ArchiveKeeper(Launcher launcher, NodeConfig config, int peerPort, int restPort) {
     this.launcher = launcher;
     this.config = config;
     this.archive = config.home().archive();
@@ -103,18 +105,14 @@ final class ArchiveKeeper {
   /** Starts the archive in the background, if the home has one that serves anything. */
   void start() {
     Runtime.getRuntime().addShutdownHook(new Thread(this::stopChild, "stop-archive"));
-    Thread.ofPlatform().daemon().name("archive").start(this::keepRunning);
+    Thread.ofPlatform().daemon().name("archive").start(() -> keepRunning(PAUSE));
   }
 
-  private void keepRunning() {
+  void keepRunning(Duration pause) {
     String told = "";
     try {
-      while (hasChains()) {
-        // Several nodes of one machine take turns, because peers try only one port.
-        Optional<String> problem =
-            PortCheck.isFree(BindHosts.forPeers(config), peerPort)
-                ? runChild()
-                : Optional.of("port " + peerPort + " is taken");
+      while (true) {
+        Optional<String> problem = tryToRun();
         if (problem.isEmpty()) {
           return;
         }
@@ -122,11 +120,26 @@ final class ArchiveKeeper {
           told = problem.get();
           warn("the archive does not run, and is tried again every 15 s: " + told);
         }
-        Thread.sleep(PAUSE);
+        Thread.sleep(pause);
       }
     } catch (IOException | InterruptedException | RuntimeException failure) {
       warn("the archive cannot be started: " + failure.getMessage());
     }
+  }
+
+  /** Returns why the archive does not run, if another try may help. */
+  private Optional<String> tryToRun() throws IOException, InterruptedException {
+    Path root = archive.root();
+    if (Files.exists(root) ? Volumes.isEmptyFolder(root) : Files.isSymbolicLink(root)) {
+      return Optional.of(root + " is empty or leads nowhere. Mount its volume, or delete it.");
+    }
+    if (!hasChains()) {
+      return Optional.empty();
+    }
+    // Several nodes of one machine take turns, because peers try only one port.
+    return PortCheck.isFree(BindHosts.forPeers(config), peerPort)
+        ? runChild()
+        : Optional.of("port " + peerPort + " is taken");
   }
 
   private boolean hasChains() {

@@ -1,0 +1,42 @@
+package org.alphadelta.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.config.ConfigLoader;
+import org.alphadelta.node.config.Launcher;
+import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ArchiveKeeperTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  @Test
+  void anArchiveWhoseVolumeComesLateIsStartedThen(@TempDir Path directory) throws Exception {
+    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("home")));
+    Files.createSymbolicLink(home.archive().root(), directory.resolve("share"));
+    HomeLayout away = new HomeLayout(directory.resolve("away"));
+    Files.createDirectories(away.chains().resolve("testnet-g0-1234"));
+    Files.createFile(away.currentPairFile());
+    Path script = Files.writeString(directory.resolve("adn"), "#!/bin/sh\necho $2 >\"$0.ran\"\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    NodeConfig config =
+        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+    ArchiveKeeper keeper = new ArchiveKeeper(new Launcher(script), config, 0, 0);
+
+    Thread thread =
+        Thread.ofPlatform().daemon().start(() -> keeper.keepRunning(Duration.ofMillis(20)));
+    Set<Thread.State> afterATry = Set.of(Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
+    assertThat(Waiting.until(PATIENCE, () -> afterATry.contains(thread.getState()))).isTrue();
+    Files.move(away.root(), directory.resolve("share"));
+
+    assertThat(thread.join(PATIENCE)).isTrue();
+    assertThat(directory.resolve("adn.ran")).hasContent("--archive");
+  }
+}
