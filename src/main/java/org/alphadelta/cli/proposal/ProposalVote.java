@@ -211,12 +211,17 @@ final class ProposalVote extends ProposalRequest {
         }
       }
     }
-    RecordedVoteJson sent =
-        admin.post(
-            "/v1/admin/votes",
-            "application/json",
-            Json.write(new VoteRequestJson(proposal, ballot)),
-            RecordedVoteJson.class);
+    RecordedVoteJson sent;
+    try {
+      sent =
+          admin.post(
+              "/v1/admin/votes",
+              "application/json",
+              Json.write(new VoteRequestJson(proposal, ballot)),
+              RecordedVoteJson.class);
+    } catch (OperatorError refused) {
+      return printCounted(proposal, wait.findCountedAtEnd(refused, validatorNames()::isOwn));
+    }
     Report waiting =
         new Report(Optional.of(proposal), sent.id(), Optional.empty(), sent.waitsFor());
     if (sent.needsApproval().orElse(false) && !shouldWait()) {

@@ -5,6 +5,7 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -67,6 +68,23 @@ public record VoteWait(
   /** Returns the ballot of one of these keys, if a block has counted it. */
   public Optional<BallotJson> findCounted(Predicate<PublicKey> voter) {
     return fetchVotes().flatMap(all -> findIn(all, voter));
+  }
+
+  /**
+   * Returns the ballot of one of these keys if voting has ended with it, because the node then
+   * refuses its repeat. Otherwise throws {@code refusal}.
+   */
+  public BallotJson findCountedAtEnd(OperatorError refusal, Predicate<PublicKey> voter) {
+    if (refusal.exitCode() != ExitCode.NO) {
+      throw refusal;
+    }
+    return new Deadline(0)
+        .tryRequest(
+            () ->
+                fetch("/tally", TallyJson.class)
+                    .filter(VoteWait::hasVotingEnded)
+                    .flatMap(ended -> findCounted(voter)))
+        .orElseThrow(() -> refusal);
   }
 
   private Optional<BallotJson> findIn(VotesJson all, Predicate<PublicKey> voter) {

@@ -97,6 +97,23 @@ class RecordedVoteIT {
   }
 
   @Test
+  void afterVotingOnlyTheCountedBallotCanBeRepeated() throws IOException {
+    try (LiveNetwork network = LiveNetwork.found(directory, 2, TIMING)) {
+      LiveMember voter = network.members().getFirst();
+      network.members().forEach(network::start);
+      ProposedUpgrade upgrade = ProposedUpgrade.submit(network, TIMING);
+      Adn.Outcome counted = vote(voter, upgrade, "no");
+      assertThat(counted.exitCode()).as(counted.err()).isZero();
+      await("the end of voting", () -> voter.has("governor", "status-recorded"));
+
+      assertThat(vote(voter, upgrade, "no").out()).isEqualTo(counted.out());
+      assertThat(vote(voter, upgrade, "abstain").exitCode()).isEqualTo(ExitCode.NO);
+      assertThat(vote(network.members().getLast(), upgrade, "no").exitCode())
+          .isEqualTo(ExitCode.NO);
+    }
+  }
+
+  @Test
   void anUnsentYesOfRelease040IsCastOnlyByTheValidatorThatWroteTheJournal() throws IOException {
     try (LiveNetwork network = LiveNetwork.found(directory, 2, TIMING)) {
       LiveMember voter = network.members().getFirst();
