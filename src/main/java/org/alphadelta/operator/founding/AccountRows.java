@@ -62,8 +62,12 @@ final class AccountRows implements Closeable {
       Pattern.compile(
           "(?i)[-+(\\p{Sc}\\h]*[0-9][0-9.,'_\\h]*+(?:e[-+]?[0-9]+)?[)\\p{Sc}\\h]*(?:credits?)?");
 
-  /** Such as #N/A or #REF!, which a spreadsheet writes in place of an address that it lacks. */
-  private static final Pattern FAILED_FORMULA = Pattern.compile("(N/A|NV|[A-Z/0]+[!?])[,;\\t=].*");
+  /**
+   * Such as #N/A or #REF!, which a spreadsheet writes in place of an address that it lacks. Each
+   * language has its own words, so this matches any short one in capitals before an amount.
+   */
+  private static final Pattern FAILED_FORMULA =
+      Pattern.compile("[^\\s\\p{Ll}#,;=]{2,16}[,;\\t=][\" ]*[0-9].*");
 
   private static final CharMatcher BLANK =
       CharMatcher.whitespace().or(CharMatcher.anyOf("\uFEFF\""));

@@ -91,6 +91,9 @@ class AccountRowsTest {
           @0,5|@1,                            > line 2 > 1 cell
           @0,5|@1,#N/A                        > line 2 > 1 cell
           @0,5|#N/A,7                         > line 2 > spreadsheet's error
+          @0;5|#N/D;7                         > line 2 > spreadsheet's error
+          @0;5|#\u00a1REF!;"7"                > line 2 > spreadsheet's error
+          @0;5|#\u041d/\u0414;7               > line 2 > spreadsheet's error
           @0;1.000                            > line 1 > only digits
           @0,"1,000"                          > line 1 > only digits
           @0,-5                               > line 1 > only digits
