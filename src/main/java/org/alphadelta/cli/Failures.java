@@ -1,6 +1,12 @@
 package org.alphadelta.cli;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -23,6 +29,13 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
   private static final String PREFIX = "adn: ";
   private static final Pattern JSON_OUTPUT =
       Pattern.compile("(?i)(?:^|\0)(?:-o[=\0]?|--output[=\0])json(?:\0|$)");
+  private static final FileOutputStream STDERR = new FileOutputStream(FileDescriptor.err);
+  private static final byte[] OUT_OF_MEMORY =
+      (PREFIX + "Out of memory. Give the command more, as with ADN_JAVA_OPTS=-Xmx4g.\n")
+          .getBytes(StandardCharsets.UTF_8);
+
+  /** Each reading renews a soft reference, which the JVM would otherwise clear for its age. */
+  private static final long CANARY_POLL_MILLIS = 1000;
 
   /**
    * What {@code -o json} prints under the key {@code error}. {@code message} has a line per
@@ -76,13 +89,46 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> {
           if (failure instanceof OutOfMemoryError) {
-            String advice = "Out of memory. Give the command more, as with ADN_JAVA_OPTS=-Xmx4g.";
-            Runtime.getRuntime()
-                .halt(report(new OperatorError(ExitCode.NOT_READY, advice), shell.err()));
+            haltForLackOfMemory();
           }
           printStackTrace(failure, shell.err());
           shell.err().flush();
         });
+  }
+
+  /**
+   * Ends the process in the same way even if the error is caught. A tool catches all that its nodes
+   * and checks throw, and would make a verdict of it. The JVM clears every soft reference before it
+   * gives up.
+   */
+  public static void watchForLackOfMemory() {
+    ReferenceQueue<Object> cleared = new ReferenceQueue<>();
+    SoftReference<Object> canary = new SoftReference<>(new Object(), cleared);
+    Runnable watch =
+        () -> {
+          try {
+            while (canary.get() != null) {
+              var unused = cleared.remove(CANARY_POLL_MILLIS);
+            }
+          } catch (InterruptedException ending) {
+            return;
+          } catch (OutOfMemoryError full) {
+            // Waiting needs memory too.
+          }
+          haltForLackOfMemory();
+        };
+    Thread.ofPlatform().daemon().name("memory-watch").start(watch);
+  }
+
+  /** Allocates nothing, because other threads may keep the heap full. */
+  private static synchronized void haltForLackOfMemory() {
+    try {
+      STDERR.write(OUT_OF_MEMORY);
+    } catch (IOException closed) {
+      // The exit code says it too.
+    } finally {
+      Runtime.getRuntime().halt(ExitCode.NOT_READY);
+    }
   }
 
   /** Prints a stack trace in the JDK's format, but escapes control characters in the messages. */

@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts nodes through the installed launcher script. */
 class LauncherIT {
@@ -40,6 +42,21 @@ class LauncherIT {
         node.destroyForcibly();
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"chaos run one-equivocator", "bench state"})
+  void aToolThatHasNoMemoryLeftGivesNoVerdict(String command) throws Exception {
+    Path launcher = installed();
+    Path tools = Path.of(System.getProperty("adn.jar")).resolveSibling("adn-tools.jar");
+    Files.createSymbolicLink(launcher.resolveSibling(build()).resolve("adn-tools.jar"), tools);
+    Path log = directory.resolve("log");
+    ProcessBuilder tool =
+        new ProcessBuilder("sh", "-c", "exec \"$0\" " + command, launcher.toString());
+
+    int code = start(tool.directory(directory.toFile()), log, "-Xmx12m -Xshare:auto").waitFor();
+
+    assertThat(code).as(Files.readString(log)).isEqualTo(ExitCode.NOT_READY);
   }
 
   @Test

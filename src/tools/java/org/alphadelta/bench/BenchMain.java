@@ -29,6 +29,7 @@ import picocli.CommandLine.Command;
 public final class BenchMain extends CommandGroup {
 
   public static void main(String[] arguments) {
+    Failures.watchForLackOfMemory();
     System.exit(commandLine().execute(arguments));
   }
 

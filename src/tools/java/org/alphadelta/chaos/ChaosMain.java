@@ -11,6 +11,7 @@ import org.alphadelta.chaos.cli.ShowCommand;
 import org.alphadelta.chaos.cli.ShrinkCommand;
 import org.alphadelta.chaos.flood.FloodCommand;
 import org.alphadelta.cli.CommandGroup;
+import org.alphadelta.cli.Failures;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -43,6 +44,7 @@ import picocli.CommandLine.Command;
 public final class ChaosMain extends CommandGroup {
 
   public static void main(String[] arguments) {
+    Failures.watchForLackOfMemory();
     System.exit(commandLine().execute(arguments));
   }
 
