@@ -27,7 +27,7 @@ class ReportTest {
     String page =
         report(
             """
-            about = "<b>bold</b>"
+            about = "<b>bold</b> \u202edilav"
             byzantine.v3 = [{ does = equivocate-proposals, heights = "2-" }, { does = equivocate-votes, heights = "2-" }]
             byzantine.v4 = [{ does = equivocate-proposals, heights = "2-" }, { does = equivocate-votes, heights = "2-" }]
             """);
@@ -35,8 +35,8 @@ class ReportTest {
     assertThat(page)
         .contains("verdict invalid", "stores block A", "stores block B", "attack on lie")
         .contains("violation mark", "chaos replay")
-        .contains("&lt;b&gt;bold")
-        .doesNotContain("<b>", "<script", "http://", "https://");
+        .contains("&lt;b&gt;bold", "dilav")
+        .doesNotContain("<b>", "\u202e", "<script", "http://", "https://");
   }
 
   @Test
