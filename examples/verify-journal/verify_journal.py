@@ -1596,8 +1596,9 @@ def read_export(lines: BinaryIO, path: Path, report: Report, checkpoints: Iterab
             fields = json.loads(line)
             record = exported(fields)
         except (ValueError, KeyError, TypeError, AttributeError, Malformed) as error:
-            report.damaged.discard(path)
-            report.file("damaged", path, offset, f"unreadable record: {error!r}")
+            if line.strip():
+                report.damaged.discard(path)
+                report.file("damaged", path, offset, f"unreadable record: {error!r}")
         else:
             check.record(fields["stream"], record["sequence"], record)
         offset += len(line)

@@ -224,6 +224,10 @@ public record Journal(
       return dump.get().toJournal();
     }
     ExportFile export = ExportFile.open(file);
+    if (export.streams().isEmpty() && !export.findings().isEmpty()) {
+      throw OperatorError.usage(
+          file + " has no line of a journal. Give the output of 'adn journal export', in UTF-8.");
+    }
     return new Journal(export, export.findings(), Optional.empty(), false);
   }
 

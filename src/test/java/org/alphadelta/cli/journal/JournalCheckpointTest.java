@@ -47,6 +47,18 @@ class JournalCheckpointTest {
   @TempDir private Path directory;
 
   @Test
+  void anExportMayHaveBlankLines() throws IOException {
+    String export =
+        new Cli().type("journal export --home %s", home("node1", began(Streams.NODE))).out();
+    Path file = Files.writeString(directory.resolve("export"), export);
+    Cli.Outcome clean = new Cli().type("journal verify --file %s", file).exitsWith(0);
+
+    Files.writeString(file, "\n" + export + " \r\n\n");
+
+    assertThat(new Cli().type("journal verify --file %s", file)).isEqualTo(clean);
+  }
+
+  @Test
   void printsOneSignedNoteForAllStreamsAndItsVerifierKey() throws IOException {
     List<JournalRecord> records = new ArrayList<>(began(Streams.NODE));
     records.addAll(began(Streams.GOVERNOR));

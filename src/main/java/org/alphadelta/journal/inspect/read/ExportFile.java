@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.journal.JournalRecord;
 
@@ -99,7 +100,12 @@ public final class ExportFile implements RecordSource {
                 .computeIfAbsent(record.stream(), name -> new Index())
                 .add(record.sequence(), offset);
           } catch (IllegalArgumentException e) {
-            export.reportInvalidLine(offset, "the line is not a journal record: " + e.getMessage());
+            if (isBlank(line)) {
+              export.invalidLines++; // no finding, but it counts towards the limit
+            } else {
+              export.reportInvalidLine(
+                  offset, "the line is not a journal record: " + e.getMessage());
+            }
           }
           return export.invalidLines < MAX_INVALID_LINES;
         });
@@ -114,8 +120,13 @@ public final class ExportFile implements RecordSource {
     return export;
   }
 
+  private static boolean isBlank(byte[] line) {
+    return IntStream.range(0, line.length).allMatch(i -> Character.isWhitespace(line[i]));
+  }
+
   private void reportInvalidLine(long offset, String what) {
-    if (invalidLines++ < Findings.MAX_OF_A_KIND) {
+    invalidLines++;
+    if (findings.size() < Findings.MAX_OF_A_KIND) {
       findings.add(Finding.of(Finding.Kind.DAMAGED, file, offset, what));
     }
   }
