@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.alphadelta.core.Rejection;
 
 /**
@@ -30,6 +31,13 @@ public final class Hocon {
   public static final int MAX_BYTES = 1 << 20;
 
   private static final int MAX_DEPTH = 32;
+
+  /** The library copies the rest of a key at each dot, which fills the heap before the stack. */
+  private static final Pattern ENDLESS_KEY =
+      Pattern.compile("(?<![^\\s,\"])(?:[^\\s.,\"]*+\\.){128}");
+
+  /** The library would take all that follows the first comment for a part of it. */
+  private static final Pattern LONE_CARRIAGE_RETURN = Pattern.compile("\r(?!\n)");
 
   private Hocon() {}
 
@@ -84,9 +92,13 @@ public final class Hocon {
         ConfigParseOptions.defaults()
             .setOriginDescription(origin)
             .setIncluder(new Includer(included));
+    if (ENDLESS_KEY.matcher(text).find()) {
+      throw nestingError();
+    }
     Config config;
     try {
-      config = ConfigFactory.parseString(text, options);
+      config =
+          ConfigFactory.parseString(LONE_CARRIAGE_RETURN.matcher(text).replaceAll("\n"), options);
     } catch (StackOverflowError deep) {
       throw nestingError(); // The library has no limit of its own.
     }
