@@ -2,6 +2,7 @@ package org.alphadelta.node.config;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports at once all errors in a node's configuration or in its pin file (the list of validators
@@ -13,7 +14,12 @@ public final class ConfigException extends Exception {
   private final transient List<ConfigProblem> problems;
 
   public ConfigException(List<ConfigProblem> problems) {
-    super(problems.stream().map(ConfigProblem::sentence).collect(Collectors.joining("\n")));
+    this(problems, null);
+  }
+
+  /** {@code cause} is the reason why a file could not be read. */
+  ConfigException(List<ConfigProblem> problems, @Nullable Throwable cause) {
+    super(problems.stream().map(ConfigProblem::sentence).collect(Collectors.joining("\n")), cause);
     this.problems = List.copyOf(problems);
   }
 

@@ -23,6 +23,7 @@ import org.alphadelta.core.text.Hocon;
 import org.alphadelta.core.text.UserText;
 import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads a node's configuration and reports all errors at once. A command-line option overrides an
@@ -46,6 +47,7 @@ public final class ConfigLoader {
   private final List<Setting<?>> known = ConfigKeys.ALL;
   private final List<ConfigProblem> problems = new ArrayList<>();
   private boolean unreadable;
+  private @Nullable Throwable readFailure;
 
   private ConfigLoader() {}
 
@@ -116,7 +118,8 @@ public final class ConfigLoader {
       Map<String, String> environment)
       throws ConfigException {
     if (unreadable) {
-      throw new ConfigException(problems); // without a parsed file, missing keys cannot be detected
+      // Without a parsed file, missing keys cannot be detected.
+      throw new ConfigException(problems, readFailure);
     }
     collectFromEnvironment(environment, raw);
     collectFromOptions(options, raw);
@@ -163,6 +166,7 @@ public final class ConfigLoader {
       addProblem("syntax", e.found(), e.expected(), source);
     } catch (com.typesafe.config.ConfigException.IO e) {
       unreadable = true;
+      readFailure = e.getCause();
       boolean isLarge = e.getCause() instanceof UserText.TooLarge;
       addProblem(
           isLarge ? e.origin().description() : "syntax",

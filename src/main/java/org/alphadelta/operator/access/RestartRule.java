@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyFileException;
+import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -100,12 +101,14 @@ public final class RestartRule {
   }
 
   /**
-   * Returns exit code 13, with the reader's own message, for a key, a passphrase or a certificate
-   * that is missing or unreadable. It may still be on its way. A wrong one has no such cause, and
-   * so gets no restart, because a token locks after a few wrong PINs.
+   * Returns exit code 13, with the reader's own message, for a key, a passphrase, a certificate or
+   * an included file that is missing or unreadable. It may still be on its way. A wrong one has no
+   * such cause, and so gets no restart, because a token locks after a few wrong PINs.
    */
   public static Optional<OperatorError> findLateFile(Throwable failure) {
-    return (failure instanceof OperatorError || failure instanceof KeyFileException)
+    return (failure instanceof OperatorError
+                || failure instanceof KeyFileException
+                || failure instanceof ConfigException)
             && Throwables.getRootCause(failure) instanceof FileSystemException
         ? Optional.of(new OperatorError(ExitCode.NOT_READY, OperatorErrors.of(failure).lines()))
         : Optional.empty();
