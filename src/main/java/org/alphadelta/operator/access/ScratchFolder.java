@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.alphadelta.core.crypto.HomeOwner;
-import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
 
@@ -19,22 +18,18 @@ public record ScratchFolder(Path path) implements AutoCloseable {
   /** Longer than any command uses its folder. */
   private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
-  static ScratchFolder createBeside(Path directory) throws IOException {
-    Path parent = Objects.requireNonNullElse(directory.toAbsolutePath().getParent(), directory);
-    SyncedFiles.createDirectories(parent);
-    return new ScratchFolder(Files.createTempDirectory(parent, ".adn"));
-  }
-
   /**
    * Creates a temporary directory on the file system of {@code directory}, so that files can be
-   * moved there. If {@code directory} exists, it may be a mount point, so the temporary directory
-   * is created inside it.
+   * moved there. It is in the nearest folder that exists, which may be a mount point, so that a
+   * failed command leaves no parent folders behind.
    */
   public static ScratchFolder createOnDiskOf(Path directory) throws IOException {
     HomeOwner.requireMayWrite(directory);
-    return Files.isDirectory(directory)
-        ? new ScratchFolder(Files.createTempDirectory(directory, ".adn"))
-        : createBeside(directory);
+    Path folder = directory.toAbsolutePath();
+    while (!Files.isDirectory(folder)) {
+      folder = Objects.requireNonNull(folder.getParent());
+    }
+    return new ScratchFolder(Files.createTempDirectory(folder, ".adn"));
   }
 
   /**
