@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import org.alphadelta.app.Adn;
 import org.alphadelta.cli.journal.TypedTime;
 import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.ConfigLoader;
@@ -33,6 +34,7 @@ class SavedFilesTest {
       List.of(
           text -> ("\uFEFF" + text).getBytes(UTF_8),
           text -> text.replace("\n", "\r\n").getBytes(UTF_8),
+          text -> text.replace("\n", "\r").getBytes(UTF_8),
           text -> (text + "\n\n").getBytes(UTF_8),
           text -> text.stripTrailing().getBytes(UTF_8),
           text -> ("\uFEFF" + text.replace("\n", "\r\n")).getBytes(UTF_16LE),
@@ -84,8 +86,10 @@ class SavedFilesTest {
       huge.setLength(2L << 30);
     }
     assertThat(cli.type(command, values).exitsWith(2).err()).hasLineCount(1);
-    Files.writeString(file, "a=" + "[".repeat(100_000));
-    assertThat(cli.type(command, values).exitsWith(2).err()).hasLineCount(1);
+    for (String deep : List.of("a=" + "[".repeat(100_000), "a.".repeat(400_000) + "a=1")) {
+      Files.writeString(file, deep);
+      assertThat(cli.type(command, values).exitsWith(2).err()).hasLineCount(1);
+    }
     Files.writeString(file, clean);
   }
 
@@ -147,6 +151,52 @@ class SavedFilesTest {
     append(signer.resolve("signer.conf"), line);
 
     cli.type("signer status --home %s", signer).isRefused(2, cause);
+  }
+
+  @Test
+  void aStartWaitsForAnIncludedFileThatIsMissing() throws IOException {
+    append(home.resolve("config/adn.conf"), "include file(\"secret.conf\")");
+
+    Adn.Outcome missing = Adn.run("start", "--check", "--home", home.toString());
+    append(Files.createFile(home.resolve("config/secret.conf")), "adn.role = [");
+    Adn.Outcome wrong = Adn.run("start", "--check", "--home", home.toString());
+
+    assertThat(missing.exitCode()).as(missing.err()).isEqualTo(13);
+    assertThat(wrong.exitCode()).as(wrong.err()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "genesis show FILE",
+        "genesis import FILE --home HOME --pins DIR/genesis/pins.json",
+        "verify certificate FILE --pins DIR/genesis/pins.json",
+        "verify proof FILE --genesis DIR/genesis/genesis.pair",
+        "journal verify --file FILE"
+      })
+  void aFileOfAnotherKindIsBadInput(String command) throws IOException {
+    var unused = sign("unused");
+    Path file = Files.writeString(directory.resolve("letter.txt"), "Dear treasurer,\n");
+
+    cli.type(
+            command
+                .replace("FILE", file.toString())
+                .replace("HOME", home.toString())
+                .replace("DIR", directory.toString()))
+        .isRefused(2, "letter.txt");
+  }
+
+  @Test
+  void aRefusedListLeavesNoFolderBehind() throws IOException {
+    Path accounts = Files.writeString(directory.resolve("accounts.csv"), address + ";1.000");
+    String create =
+        "genesis create --network testnet --generation 0 --out %s --governor %s --accounts %s";
+    Path out = directory.resolve("new/2027/genesis");
+
+    cli.type(create, out, address, accounts).exitsWith(2);
+    assertThat(directory.toFile().list()).containsOnly("home", "accounts.csv");
+
+    cli.type(create, out, address, Files.writeString(accounts, address + ";1000")).exitsWith(0);
   }
 
   @Test

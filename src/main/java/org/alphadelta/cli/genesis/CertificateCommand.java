@@ -208,9 +208,11 @@ public final class CertificateCommand extends AdnCommand {
         .decode(CertificateStore.extractCertificateBytes(found).orElse(found))
         .orThrow(
             why ->
-                OperatorError.no(
-                    lenientFormat(
-                        "%s is damaged or is not an upgrade certificate (%s).",
-                        file, why.sentence())));
+                file.toString().endsWith(CertificateStore.SUFFIX)
+                    ? OperatorError.no(lenientFormat("%s is damaged (%s).", file, why.sentence()))
+                    : OperatorError.usage(
+                        lenientFormat(
+                            "%s is incomplete or is not an upgrade certificate (%s).",
+                            file, why.sentence())));
   }
 }

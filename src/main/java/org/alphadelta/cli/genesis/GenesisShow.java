@@ -157,9 +157,9 @@ final class GenesisShow extends AdnCommand {
         .decode(content)
         .orThrow(
             why ->
-                OperatorError.no(
+                OperatorError.usage(
                     path
-                        + " is damaged, or is neither a genesis pair nor a parameter file ("
+                        + " is incomplete, or is neither a genesis pair nor a parameter file ("
                         + why.sentence()
                         + ")."));
   }

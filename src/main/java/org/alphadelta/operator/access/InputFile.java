@@ -20,20 +20,22 @@ public final class InputFile {
 
   /**
    * Reads a file that holds one value in adn's canonical binary encoding, and decodes it. Fails
-   * with exit code 3 if the content is malformed.
+   * with exit code 2 if the content is malformed.
    */
   public static <T extends Canonical> T read(Path file, Codec<T> codec) throws IOException {
     return codec
         .decode(readBytes(file, codec.maxBytes()))
         .orThrow(
             why ->
-                OperatorError.no(
+                OperatorError.usage(
                     lenientFormat(
-                        "%s is damaged or is not a %s file (%s).",
+                        "%s is incomplete or is not a %s file (%s).",
                         file, codec.type(), why.sentence())));
   }
 
-  /** Reads a genesis pair. Fails with exit code 3 if it is malformed or inconsistent. */
+  /**
+   * Reads a genesis pair. Fails with exit code 2 if it is malformed, and 3 if it is inconsistent.
+   */
   public static GenesisPair readValidGenesis(Path file) throws IOException {
     GenesisPair pair = read(file, GenesisPair.CODEC);
     OperatorError.requireValid(file, GenesisGenerator.check(pair));

@@ -57,7 +57,7 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
   private static final int MAX_RESPONSES = 256;
   private static final int MAX_QUOTED_CHARS = 100;
 
-  /** Reads a file, or standard input for {@code -}. Fails with exit code 3 if it is malformed. */
+  /** Reads a file, or standard input for {@code -}. Fails with exit code 2 if it is malformed. */
   public static SavedResponses read(Path file) throws IOException {
     return of(file, InputFile.readBytes(file, MAX_BYTES));
   }
@@ -66,7 +66,7 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
     try {
       return new SavedResponses(file, Json.parseAll(content, MAX_RESPONSES));
     } catch (Json.MalformedException e) {
-      throw OperatorError.no(
+      throw OperatorError.usage(
           lenientFormat(
               "%s: the content must be at most %s JSON responses of a node, without repeated"
                   + " fields. See --help.",

@@ -47,8 +47,7 @@ public final class ParameterFiles {
   }
 
   /**
-   * Reads the parameter file at this path. Fails with exit code 2 if it is too large, and with exit
-   * code 3 if it is malformed.
+   * Reads the parameter file at this path. Fails with exit code 2 if it is too large or malformed.
    */
   public static GenesisParameters read(Path file) throws IOException {
     requireWithinSizeLimit(file.toString(), file.toFile().length());

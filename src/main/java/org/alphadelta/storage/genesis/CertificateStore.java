@@ -23,7 +23,7 @@ import org.alphadelta.storage.disk.StoreDamage;
 public final class CertificateStore {
   public static final int MAX_FILE_BYTES = UpgradeCertificate.MAX_BYTES + CheckedFile.HEADER;
 
-  private static final String SUFFIX = ".certificate";
+  public static final String SUFFIX = ".certificate";
 
   /**
    * The lock for writes, because the genesis store and the upgrade actor may store the same

@@ -429,7 +429,7 @@ class ProofCommandTest {
 
   @Test
   void refusesRepeatedFieldsAndInputThatIsNotAFewObjects() throws IOException {
-    verify("{\"value\":null," + answers(4, ACCOUNT).substring(1)).exitsWith(3);
+    verify("{\"value\":null," + answers(4, ACCOUNT).substring(1)).exitsWith(2);
     for (String wrong :
         List.of(
             "no JSON",

@@ -85,7 +85,7 @@ class ProposalPublishTest {
     try (FakeGateway api = new FakeGateway(stored(cids.getFirst()))) {
       String line = "proposal publish --params %s --api %s";
       Files.writeString(directory.resolve("delta.params"), "private notes");
-      new Cli().type(line, directory, api.url()).isRefused(3, "delta.params");
+      new Cli().type(line, directory, api.url()).isRefused(2, "delta.params");
       Files.delete(directory.resolve("delta.params"));
       new Cli().type(line, directory, api.url()).isRefused(2, "delta.params");
       new Cli().type("proposal publish --api %s", api.url()).isRefused(2, "--params");
