@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ObjectArrays;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,9 @@ import org.alphadelta.NotInMainnetBuild;
 import org.alphadelta.Records;
 import org.alphadelta.app.Adn;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.ChainTiming;
@@ -26,7 +29,12 @@ import org.alphadelta.harness.Simulated;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.inspect.read.Forgery;
 import org.alphadelta.node.api.json.GovernanceApi.VotesJson;
+import org.alphadelta.node.api.json.RequestApi.RecordedVoteJson;
+import org.alphadelta.operator.access.OperatorErrors;
+import org.alphadelta.operator.client.Deadline;
 import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.NodeLink;
+import org.alphadelta.operator.proposal.VoteWait;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.governor.GovernorEvent.VoteCast;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -93,6 +101,19 @@ class RecordedVoteIT {
       assertThat(refused.exitCode()).as(refused.err()).isEqualTo(ExitCode.NO);
       assertThat(Adn.run("journal", "show", "--home", late.home().toString()).out())
           .doesNotContain("cast-vote");
+
+      // As if that Yes had been signed in time, on a node that was cut off.
+      NodeLink link =
+          NodeLink.dialLater(
+              () -> NodeHttpClient.at(URI.create("http://127.0.0.1:" + late.restPort())),
+              OperatorErrors::of);
+      VoteWait wait = new VoteWait(link, Hash.ofHex(upgrade.id()), Ballot.YES, (id, status) -> {});
+      Address address = new Address(network.pair().network(), late.key());
+      var sent =
+          new RecordedVoteJson(Optional.empty(), address, Optional.empty(), Optional.empty());
+      assertThatThrownBy(() -> wait.awaitCounted(sent, new Deadline(1)))
+          .isInstanceOfSatisfying(
+              OperatorError.class, error -> assertThat(error.exitCode()).isEqualTo(ExitCode.NO));
     }
   }
 
