@@ -61,7 +61,9 @@ public final class DurationInput {
               .filter(named -> part.group(2).matches(named.getKey()))
               .map(Map.Entry::getValue)
               .findAny();
-      if (unit.isEmpty()) {
+      // Nobody means microseconds by "1.000ms", but in many languages it is a thousand.
+      if (unit.isEmpty()
+          || (unit.get().toMillis() <= 1 && part.group(1).matches("[1-9][0-9]{0,2}[.][0-9]{3}"))) {
         return Optional.empty();
       }
       millis += Double.parseDouble(part.group(1)) * (unit.get().toNanos() / NANOS_PER_MILLI);

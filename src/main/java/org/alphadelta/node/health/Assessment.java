@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Labeled;
+import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.condition.Condition;
 import org.alphadelta.core.condition.Severity;
+import org.alphadelta.node.chain.monitor.Freshness;
 import org.alphadelta.protocol.governance.Progression;
 
 /**
@@ -85,6 +87,14 @@ public record Assessment(
     signs
         .filter(one -> one.verdict() == Verdict.UNKNOWN)
         .ifPresent(one -> all.add(new News(HealthLevel.UNKNOWN, one.sentence())));
+    facts.chains().stream()
+        .filter(Assessment::mayLackBlocks)
+        .forEach(
+            chain ->
+                all.add(
+                    new News(
+                        HealthLevel.UNKNOWN,
+                        "this node may lack the newest blocks of " + chain.name())));
     conditions.stream()
         .filter(one -> one.severity() == Severity.INFO)
         .sorted(byPrecedence(facts))
@@ -108,6 +118,19 @@ public record Assessment(
         signs,
         signsOn,
         canSign);
+  }
+
+  /**
+   * Such a node does not even know whether its validator is in the committee. Just after a start,
+   * it has not watched Alpha yet.
+   */
+  private static boolean mayLackBlocks(HealthSnapshot.Chain chain) {
+    Freshness.State state = chain.freshness().state();
+    return chain.freshness().isBehind(chain.clockAheadMillis())
+        || state == Freshness.State.EMPTY
+        || (state == Freshness.State.CURRENT
+            && chain.liveness().committee() == 0
+            && chain.name().startsWith(ChainKind.ALPHA.label()));
   }
 
   /** Of several proposals, the one that can still pass and is decided first matters most. */

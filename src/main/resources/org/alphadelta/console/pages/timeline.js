@@ -19,10 +19,13 @@ const TONES = {
 /** Opens the page. */
 export default function open(view) {
   const wanted = view.params[0];
+  let known = {};
   const askAgain = view.live(['status', 'journal'], async () => {
     const answer = await get('/v1/journal/timeline', { id: wanted, origin: node.origin });
+    // While the node reads, it answers with what its last visitor saw, however long ago.
     if (answer.state === 'running') askAgain();
-    return page(answer, wanted);
+    else known = answer;
+    return page(known, wanted);
   });
 }
 

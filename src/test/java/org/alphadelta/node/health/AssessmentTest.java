@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.node.chain.monitor.Freshness;
+import org.alphadelta.node.chain.monitor.Liveness;
 import org.alphadelta.node.health.Assessment.HealthLevel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +138,21 @@ class AssessmentTest {
         .isEqualTo(Verdict.UNKNOWN);
     assertThat(signs(voted(SampleFacts.stalled(List.of(v(4)), List.of(v(1))), 101, 101, 9_000)))
         .isEqualTo(Verdict.NO);
+  }
+
+  @Test
+  void aNodeWithoutTheNewestBlocksIsNotHealthyAlthoughItKnowsOfNoDuty() {
+    HealthSnapshot.Chain outside = with(SampleFacts.ALPHA, "signing", Optional.empty());
+
+    for (HealthSnapshot.Chain chain :
+        List.of(
+            with(outside, "freshness", Freshness.of(Freshness.State.EMPTY)),
+            with(outside, "liveness", Liveness.IDLE))) {
+      assertThat(assessEarly(with(HEALTHY, "chains", List.of(chain))).health())
+          .isEqualTo(HealthLevel.UNKNOWN);
+    }
+    assertThat(assessEarly(with(HEALTHY, "chains", List.of(outside))).health())
+        .isEqualTo(HealthLevel.OK);
   }
 
   @Test

@@ -32,12 +32,14 @@ const address = (hours, until) => href(['journal', 'missed'], { hours, until });
 export function openMissed(view) {
   const waiting = frame('Incidents', loading('the journal'));
   view.show(waiting);
+  let hasRead = false;
   const askAgain = view.live(['journal'], async () => {
     const bounds = await read({ until_millis: 0 });
     const period = choosePeriod(view.query, bounds);
     const answer = await read({ since_millis: period.since, until_millis: period.until });
     if ([bounds, answer].some(({ state }) => state === 'running')) askAgain();
-    if (!bounds.report || !answer.report) return waiting;
+    hasRead ||= [bounds, answer].some(({ state }) => state === 'done');
+    if (!hasRead || !bounds.report || !answer.report) return waiting;
     return frame('Incidents', page(period, answer.report, await committee()));
   });
 }

@@ -35,15 +35,17 @@ export function openExplanation(view, topic) {
   view.show(page(needsId ? empty('Enter a height of Alpha.') : loading('the explanation')));
   resetForm();
   if (needsId) return;
+  let known = { state: 'running', sentences: [] };
   let recorded = topic === 'upgrade' || topic === 'proposal' ? null : [];
   const askAgain = view.live(['journal'], async () => {
     try {
       const answer = await get(route`/v1/journal/explain/${topic}`, { id, origin: null });
       if (answer.state === 'running') askAgain();
+      else known = answer;
       recorded ??= (await get('/v1/journal/events', RECENT_PROPOSALS)).events;
       const opened = node.origins.length ? node.sources : node.mode === 'journal' && await get('/v1/journal');
       const damage = opened ? problems(opened) : nothing;
-      return page(html`${damage} ${otherProposals(topic, recorded)} ${story(topic, answer)}`);
+      return page(html`${damage} ${otherProposals(topic, recorded)} ${story(topic, known)}`);
     } catch (error) {
       if (error.status !== 400 && error.status !== 404) throw error;
       return page(failure(error));
