@@ -140,7 +140,12 @@ public final class LiveJournal implements ServedJournal {
   @Override
   public List<UpgradeCertificate> certificates() {
     return await(node.genesis())
-        .map(served -> Succession.oldestFirst(served.certificates()))
+        .map(
+            served ->
+                // A node that stays also has the certificate that leads away from its chains.
+                Succession.oldestFirst(served.certificates()).stream()
+                    .filter(one -> !one.source().hash().equals(served.pair().id().alpha()))
+                    .toList())
         .orElse(List.of());
   }
 
