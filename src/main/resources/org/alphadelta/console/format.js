@@ -16,6 +16,7 @@ export function governors({ governors: all, take_over: takeOver, block }, size) 
   if (takeOver === 1 && size > 1) {
     return 'One governor owns the committee: its key alone can remove every other validator.';
   }
+  if (all === 1) return 'Its one governor decides alone.';
   return `Any ${takeOver} of the ${count(all, 'governor')} can approve a change, and any ${block} can prevent it.`;
 }
 
