@@ -194,6 +194,7 @@ class HeavyPayerIT {
   /** Behind its sentry, a validator that returns no credit also stalls the link to that sentry. */
   @ParameterizedTest
   @CsvSource({"false, true", "true, false"})
+  @Tag("full")
   void aBurstIsPaidInFullAlthoughAValidatorSwallowsIt(boolean hasSentries, boolean returnsCredit)
       throws IOException {
     start(40, 250, hasSentries);

@@ -116,6 +116,7 @@ class UnclaimedAddressIT {
 
   @Test
   @Simulated
+  @Tag("full")
   void aProxyThatNobodyVouchesForCapturesNoTunnel() throws Exception {
     capturesNoTunnel(20);
   }

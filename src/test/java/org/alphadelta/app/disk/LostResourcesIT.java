@@ -78,6 +78,7 @@ class LostResourcesIT {
   }
 
   @Test
+  @Tag("full")
   void signsAgainAfterItLackedDescriptorsSpaceAndEachLinkedVolume() throws Exception {
     loseEverything(
         folder -> folder.endsWith("alpha/blocks/segments") || folder.endsWith("signing"));

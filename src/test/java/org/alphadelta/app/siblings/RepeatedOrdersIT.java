@@ -98,6 +98,7 @@ class RepeatedOrdersIT {
   }
 
   @Test
+  @Tag("full")
   void theCommandDoesNotChooseTheNextKeyEither() throws IOException {
     LiveCluster cluster = start(1);
     LiveMember first = cluster.machine(0);

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(Simulated.SANDBOX)
 class ClustersIT {
   @Test
+  @Tag("full")
   void aFrozenOrWipedMachineCostsNoTime() {
     ChaosRun.file(Path.of("src/test/scenarios/clusters/frozen-and-wiped.conf")).assertValid();
   }
