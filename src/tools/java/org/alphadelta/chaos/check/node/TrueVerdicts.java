@@ -62,13 +62,11 @@ public final class TrueVerdicts extends NamedProperty {
         new Key(sighting.chain(), run.nameOf(run.firstKeyOfOwner(sighting.message().author())));
     Streak before = streaks.get(key);
     if (sighting.valid() && (before == null || at.compareTo(before.newest()) > 0)) {
-      boolean continues = before != null && at.height() <= before.newest().height() + 1;
-      streaks.put(
-          key,
-          new Streak(
-              at,
-              run.millis(),
-              continues ? before.since() : new Moment(at.height(), run.millis())));
+      Moment since =
+          before != null && at.height() <= before.newest().height() + 1
+              ? before.since()
+              : new Moment(at.height(), run.millis());
+      streaks.put(key, new Streak(at, run.millis(), since));
     }
   }
 
