@@ -191,7 +191,7 @@ class OffTheChainsIT {
     upgrade(network.members(), others, List.of());
 
     network.start(slept);
-    type(awaitAdvice(slept, ConditionCode.LEFT_BEHIND).group(2) + " --yes --home " + slept.home());
+    type(awaitAdvice(slept, ConditionCode.LEFT_BEHIND).group(2) + " --yes");
     followAdvice(slept, ConditionCode.LEFT_BEHIND); // it has learned of the second upgrade only now
   }
 
@@ -234,7 +234,7 @@ class OffTheChainsIT {
   }
 
   private void followAdvice(LiveMember node, ConditionCode code) {
-    type(awaitAdvice(node, code).group(2) + " --yes --home " + node.home());
+    type(awaitAdvice(node, code).group(2) + " --yes");
     if (target.network() == NetworkId.MAINNET) {
       awaitHandover(node);
     }
