@@ -305,9 +305,10 @@ class BadInputIT {
     Path damaged = directory.resolve("damaged-" + name.replace(' ', '-') + ".pair");
     Files.copy(validator().pair(), damaged);
     damage(damaged, share, change);
+    // A file that is cut off is bad input. One that can be read fails the check of its hashes.
     refuses(
         home,
-        NO,
+        share < 1 ? USAGE : NO,
         List.of(damaged.getFileName().toString()),
         "genesis",
         "import",

@@ -133,7 +133,7 @@ class LauncherIT {
     String script =
         """
         mkdir -p bin docs deploy/packaging target/$ADN_BUILD && cp "${0%adn}deploy/packaging/adn" deploy/packaging
-        cp "$0" adn && touch -t 200001010000 target/$ADN_BUILD/adn.jar
+        cp "$0" adn && touch -t 200001010000 pom.xml target/$ADN_BUILD/adn.jar
         printf '#!/bin/sh\\ntouch built; exit 1' >bin/mvn && chmod +x bin/mvn && PATH=$PWD/bin:$PATH sh adn version
         """;
     Path launcher = Path.of(System.getProperty("adn.basedir", "."), "adn").toAbsolutePath();
