@@ -35,25 +35,11 @@ await_background() {
 
 maven() { mvn -B -ntp "$@"; }
 
+# Prints the JDK that Maven uses.
+java_home() { mvn -B -v | sed -n 's/^Java version: .*, runtime: //p'; }
+
 # Runs process tests on the jar and the test classes that an earlier build left in target/dev.
 process_tests() { maven failsafe:integration-test failsafe:verify "$@"; }
-
-# Prints "<feature version> <folder>" for every JDK found.
-jdks() {
-  local folder version
-  for folder in "${JAVA_HOME:-}" /usr/lib/jvm/* /opt/java/* /opt/jdk* "$HOME"/.sdkman/candidates/java/* "$HOME"/.jdks/*; do
-    # Debian links several names to one folder: one of them is enough.
-    [ -n "$folder" ] && [ ! -L "$folder" ] && [ -x "$folder/bin/javac" ] && [ -r "$folder/release" ] || continue
-    version=$(sed -n 's/^JAVA_VERSION="\([0-9]*\).*/\1/p' "$folder/release")
-    [ -n "$version" ] && printf '%s %s\n' "$version" "$folder"
-  done
-  return 0
-}
-
-newest_jdk() { jdks | sort -n -k1,1 | awk '$1 >= 21 { $1 = ""; sub(/^ /, ""); newest = $0 } END { print newest }'; }
-
-# This JDK only runs Maven. The compiler and the tests always use 21 or newer.
-jdk_17() { jdks | awk '$1 == 17 { $1 = ""; sub(/^ /, ""); print; exit }'; }
 
 apt_updated=no
 apt_install() {
@@ -73,9 +59,9 @@ install_npm_packages() {
   local folder=$PWD/target/npm
   mkdir -p "$folder"
   npm_config_update_notifier=false npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund --loglevel=error \
-    classic-level@3.0.0 eventsource@4.1.0 eventsource-parser@3.1.1
+    classic-level@3.0.0 eventsource@5.1.9
   export TEST_CLASSIC_LEVEL=$folder/node_modules/classic-level
-  export TEST_EVENTSOURCE=$folder/node_modules/eventsource
+  export TEST_EVENTSOURCE=$folder/node_modules/eventsource/dist/index.js
 }
 
 # Installs the IPFS node that KuboIT uses. Debian has no package of it.
@@ -126,18 +112,11 @@ install_server() {
 # Installs what is missing and sets JAVA_HOME. Tests that lack an optional tool are listed as skipped.
 install_tools() {
   step "tools"
-  local package
-  if [ -z "$(newest_jdk)" ]; then
-    # Debian 13 has the first two. Debian 12 needs a vendor's archive for the others.
-    for package in openjdk-25-jdk-headless openjdk-21-jdk-headless temurin-25-jdk temurin-21-jdk; do
-      if apt_install "$package"; then break; fi
-    done
-  fi
-  JAVA_HOME=$(newest_jdk)
+  # pom.xml checks the versions of the JDK and of Maven.
+  command -v mvn >/dev/null || fail "Maven is not installed. Install 3.10 or newer, and JDK 25."
+  [ "$(node -p 'parseInt(process.versions.node)' 2>/dev/null || echo 0)" -ge 26 ] || fail "Install Node.js 26 or newer."
+  JAVA_HOME=$(java_home)
   export JAVA_HOME
-  [ -n "$JAVA_HOME" ] || fail "No JDK 21 or newer is installed, and apt offers none. Install one, or set JAVA_HOME."
-  command -v mvn >/dev/null || apt_install maven || fail "Maven is not installed, and apt does not offer it. Install 3.8.7 or newer."
-  command -v npm >/dev/null || apt_install npm || fail "npm is not installed, and apt does not offer it. Install Node.js 20 or newer."
   command -v python3 >/dev/null || apt_install python3 || fail "Python 3 is not installed, and apt does not offer it."
   command -v strace >/dev/null || apt_install strace || echo "No strace: RealSyncsIT will be skipped."
   command -v faketime >/dev/null || apt_install faketime || echo "No faketime: WallClockIT will be skipped."

@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: ${{ github.event_name == 'workflow_dispatch' && 150 || 60 }}
     # .ci/run installs its tools from Debian. It needs privileges for the namespaces and mounts of its tests.
     container:
-      image: node:22-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     env:
       LANG: C.UTF-8
@@ -32,11 +32,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: |
-            21
-            25
+          java-version: 25
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - if: github.event_name != 'workflow_dispatch'
         run: .ci/run
       - if: github.event_name == 'workflow_dispatch'
-        run: TEST_JDK_21=$JAVA_HOME_21_X64 .ci/release
+        run: .ci/release

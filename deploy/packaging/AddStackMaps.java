@@ -17,8 +17,7 @@ import org.objectweb.asm.Opcodes;
  * Copies a jar, and turns its class files of Java 5 into those of Java 8 by adding stack maps. The
  * JVM would otherwise load and verify them at every start, in spite of its class-data archive.
  *
- * <p>The arguments are the jar and its copy. The jar and ASM must be on the class path. pom.xml
- * runs this file on Maven's own JDK, so it must compile with Java 17.
+ * <p>The arguments are the jar and its copy. The jar and ASM must be on the class path.
  */
 final class AddStackMaps {
   private static final int MAJOR_VERSION_OFFSET = 6;

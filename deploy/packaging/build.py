@@ -26,7 +26,7 @@ import formats
 from documents import REFERENCE, SITE, build_site
 from formats import Directory, File, Link, read, read_tree, sha256, text, under
 from notices import THEME, Libraries, describe_theme, hashes
-from runtime import Runtime, output, release_of, system
+from runtime import Runtime, output, system
 
 HERE = Path(__file__).resolve().parent
 SOURCES = HERE.parent.parent
@@ -256,21 +256,14 @@ class Packages:
         return name, formats.oci(flavour.package, self.version, config, layers, self.time), sbom
 
 
-def find_jdk():
-    """Returns the JDK of Maven's toolchain. There is no toolchain if Maven's own JDK is new enough to compile adn."""
-    jdk = Path(os.environ.get("TOOLCHAIN_JAVA_HOME") or os.environ["MAVEN_JAVA_HOME"])
-    if int(re.match(r"\d+", release_of(jdk)["JAVA_VERSION"])[0]) < 25:
-        sys.exit(f"packaging: The packages need JDK 25 or newer, but Maven chose {jdk}. Set JAVA_HOME to such a JDK.")
-    return jdk
-
-
 def main(version, timestamp, maven_bom):
     folder = SOURCES / "target/packages"
     shutil.rmtree(folder, ignore_errors=True)
+    jdk = Path(os.environ["MAVEN_JAVA_HOME"])
     files = {}
     with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor(os.cpu_count()) as pool:
         bom = json.loads(Path(maven_bom).read_bytes())
-        packages = Packages(version, timestamp, bom, find_jdk(), Path(scratch).resolve(), pool)
+        packages = Packages(version, timestamp, bom, jdk, Path(scratch).resolve(), pool)
         kinds = (packages.debian, packages.tarball, packages.image)
         for job in [pool.submit(kind, flavour) for kind in kinds for flavour in FLAVOURS]:
             name, content, sbom = job.result()

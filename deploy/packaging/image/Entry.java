@@ -149,7 +149,7 @@ final class Entry {
   /** Returns the options of {@code conf/jvm.options} for kinds of process such as "all|node". */
   private static List<String> options(String kinds) throws IOException {
     String table = Files.readString(INSTALLATION.resolve("conf/jvm.options"));
-    String when = "always|java24|java25|image";
+    String when = "always|image";
     if (!variable("ADN_JAVA_OPTS").matches("(?s).*-XX:\\+Use\\w+GC\\b.*")) {
       when += "|default-gc";
     }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Locale;
@@ -132,7 +131,7 @@ public record Shell(
   }
 
   /** Reads a line without showing it, or returns empty if there is no terminal. */
-  @SuppressWarnings("SystemConsoleNull") // System.console() can be null on JDK 21
+  @SuppressWarnings("SystemConsoleNull") // It is null without a terminal.
   @Override
   public Optional<String> askSecret(String question) {
     Console console = System.console();
@@ -152,22 +151,9 @@ public record Shell(
     }
   }
 
-  /**
-   * Returns whether the process runs in a terminal. On JDK 21, having a console implies that. From
-   * JDK 22 on, {@code Console.isTerminal} must be checked too.
-   */
-  @SuppressWarnings("SystemConsoleNull") // System.console() can be null on JDK 21
+  @SuppressWarnings("SystemConsoleNull") // It is null without a terminal.
   private static boolean isTerminal() {
     Console console = System.console();
-    if (console == null) {
-      return false;
-    }
-    try {
-      return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-    } catch (NoSuchMethodException e) {
-      return true;
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      return false;
-    }
+    return console != null && console.isTerminal();
   }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class HeapSizingIT {
   @Test
   void theYoungGenerationGrowsWithEachLoadAndTheHeapShrinksAfterIt() throws Exception {
-    List<String> options = JvmOptionsFile.options(Runtime.version().feature(), "all", "node");
+    List<String> options = JvmOptionsFile.options("all", "node");
     Process jvm =
         TestJvm.of(TwoLoads.class, options.toArray(String[]::new))
             .redirectErrorStream(true)

@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +59,6 @@ class LauncherIT {
   }
 
   @Test
-  @EnabledForJreRange(minVersion = 25)
   void aDamagedAotCacheCausesNoFailureAndNoMessage() throws Exception {
     Path launcher = installed();
     Files.writeString(launcher.resolveSibling(build()).resolve("id"), "code\n");

@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node behind real nginx and HAProxy. Clients connect from different loopback addresses. {@code
- * .ci/run} installs the npm package eventsource, and names its directory in {@code
- * TEST_EVENTSOURCE}.
+ * .ci/run} installs the npm package eventsource, and names its module in {@code TEST_EVENTSOURCE}.
  */
 @NotInMainnetBuild
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

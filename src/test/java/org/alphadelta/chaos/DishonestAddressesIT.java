@@ -54,7 +54,7 @@ class DishonestAddressesIT {
 
   @BeforeEach
   void start() {
-    List<String> defaults = JvmOptionsFile.options(Runtime.version().feature(), "node");
+    List<String> defaults = JvmOptionsFile.options("node");
     for (LiveMember node : honest) {
       network.setVariables(node.name(), Map.of("ADN_LOG", "INFO"));
       network.start(

@@ -79,7 +79,7 @@ class FilesOfARunTest {
     properties.setProperty("adn.java.opts", "-XX:+UseSerialGC  -Xmx200m");
     properties.setProperty("logback.configurationFile", "/c/logback.xml");
 
-    List<String> command = Launch.of(properties, 25).node(Path.of("homes/v1"), false);
+    List<String> command = Launch.of(properties).node(Path.of("homes/v1"), false);
 
     assertThat(command)
         .startsWith("/jdk/bin/java")
@@ -91,20 +91,13 @@ class FilesOfARunTest {
   }
 
   @Test
-  void olderJavaGetsNoOptionItDoesNotKnow() {
-    assertThat(Launch.of(new Properties(), 21).options())
-        .noneMatch(o -> o.startsWith("--sun-misc"));
-    assertThat(Launch.of(new Properties(), 25).options()).anyMatch(o -> o.startsWith("--sun-misc"));
-  }
-
-  @Test
   void nodesUseTheAotCacheUnlessItIsStaleOrTheirOptionsChooseOtherwise() throws Exception {
     Path jar = Files.createFile(directory.resolve("adn.jar"));
     Path cache = Files.createFile(directory.resolve("node.aot"));
     Properties properties = new Properties();
     properties.setProperty("java.class.path", jar.toString());
     properties.setProperty("adn.aot.cache", cache.toString());
-    Launch launch = Launch.of(properties, 25);
+    Launch launch = Launch.of(properties);
     String option = "-XX:AOTCache=" + cache;
 
     assertThat(launch.node(Path.of("h"), true))
@@ -115,7 +108,7 @@ class FilesOfARunTest {
         .doesNotContain(option);
 
     Files.setLastModifiedTime(cache, FileTime.fromMillis(0));
-    assertThat(Launch.of(properties, 25).node(Path.of("h"), true)).doesNotContain(option);
+    assertThat(Launch.of(properties).node(Path.of("h"), true)).doesNotContain(option);
   }
 
   @Test
@@ -124,7 +117,7 @@ class FilesOfARunTest {
     Properties properties = new Properties();
     properties.setProperty("java.class.path", jar.toString());
     properties.setProperty("java.version", "25.0.1");
-    Launch launch = Launch.of(properties, 25);
+    Launch launch = Launch.of(properties);
     String archive = "-XX:SharedArchiveFile=" + directory.resolve("cds-node-25.0.1.jsa");
 
     assertThat(launch.node(Path.of("h"), true)).contains("-XX:+AutoCreateSharedArchive", archive);
@@ -136,7 +129,7 @@ class FilesOfARunTest {
 
     Path left =
         Files.setLastModifiedTime(directory.resolve("cds-node-25.0.1.jsa"), FileTime.fromMillis(0));
-    assertThat(Launch.of(properties, 25).node(Path.of("h"), true)).contains(archive);
+    assertThat(Launch.of(properties).node(Path.of("h"), true)).contains(archive);
     assertThat(left).as("the archive of an earlier jar").doesNotExist();
   }
 

@@ -14,27 +14,20 @@ import java.util.List;
 public final class JvmOptionsFile {
   private static final String NAME = "jvm.options";
 
+  private static final List<String> CONDITIONS = List.of("always", "default-gc", "elastic");
+
   private JvmOptionsFile() {}
 
-  /** Returns the options for these kinds of process, on a Java release such as 21. */
-  public static List<String> options(int javaFeature, String... kinds) {
+  /** Returns the options for these kinds of process. */
+  public static List<String> options(String... kinds) {
     return readLines().stream()
         .map(line -> List.of(line.split(" +")))
         .filter(words -> words.size() > 2 && !words.getFirst().startsWith("#"))
         .filter(
             words -> !Collections.disjoint(List.of(words.getFirst().split(",")), List.of(kinds)))
-        .filter(words -> isConditionMet(words.get(1), javaFeature))
+        .filter(words -> CONDITIONS.contains(words.get(1)))
         .flatMap(words -> words.stream().skip(2))
         .toList();
-  }
-
-  private static boolean isConditionMet(String condition, int javaFeature) {
-    return switch (condition) {
-      case "always", "default-gc", "elastic" -> true;
-      case "java24" -> javaFeature >= 24;
-      case "java25" -> javaFeature >= 25;
-      default -> false;
-    };
   }
 
   /** A test in another project has no launcher, and gets the copy in the jar. */

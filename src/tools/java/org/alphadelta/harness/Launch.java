@@ -51,11 +51,11 @@ public record Launch(
    * installation, the class path and the JVM options. The {@code adn} launcher script sets some of
    * these properties.
    */
-  public static Launch of(Properties properties, int javaFeature) {
+  public static Launch of(Properties properties) {
     String classPath = withoutTools(properties.getProperty("java.class.path", ""));
     List<String> options = new ArrayList<>();
     options.add(QUICK);
-    options.addAll(nodeOptions(properties.getProperty("adn.java.opts", ""), javaFeature));
+    options.addAll(nodeOptions(properties.getProperty("adn.java.opts", "")));
     if (NativeLibrary.findInstalledDirectory().isPresent()) {
       options.add("-Djava.library.path=" + System.getProperty("java.library.path"));
     }
@@ -123,7 +123,7 @@ public record Launch(
     if (!built.isEmpty() && Files.exists(Path.of(built))) {
       properties.setProperty("java.class.path", built);
     }
-    return of(properties, Runtime.version().feature());
+    return of(properties);
   }
 
   /**
@@ -159,11 +159,11 @@ public record Launch(
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static List<String> nodeOptions(String given, int javaFeature) {
+  private static List<String> nodeOptions(String given) {
     if (!given.isBlank()) {
       return Arrays.asList(given.trim().split("\\s+"));
     }
-    return JvmOptionsFile.options(javaFeature, "all", "test-node");
+    return JvmOptionsFile.options("all", "test-node");
   }
 
   /**
@@ -241,14 +241,13 @@ public record Launch(
   /** Returns the options with which the launcher script uses an AOT cache or an archive. */
   private static List<String> classSharingOptions(Path file, boolean archiveWriter) {
     List<String> sharing = new ArrayList<>();
-    int feature = Runtime.version().feature();
     if (file.toString().endsWith(CACHE_SUFFIX)) {
       sharing.add("-XX:AOTCache=" + file);
-      sharing.addAll(JvmOptionsFile.options(feature, "aot-cache"));
+      sharing.addAll(JvmOptionsFile.options("aot-cache"));
     } else if (archiveWriter || Files.exists(file)) {
       boolean writes = archiveWriter && String.valueOf(file.getFileName()).startsWith(OWN_ARCHIVE);
       sharing.add("-XX:SharedArchiveFile=" + file);
-      sharing.addAll(JvmOptionsFile.options(feature, writes ? "own-archive" : "archive"));
+      sharing.addAll(JvmOptionsFile.options(writes ? "own-archive" : "archive"));
     }
     return sharing;
   }

@@ -389,7 +389,7 @@ public final class LiveNetwork implements AutoCloseable {
 
   /** Starts a node with the heap and the collector that the launcher gives it by default. */
   public void startWithDefaultHeap(LiveMember member) {
-    start(member, Main.class, JvmOptionsFile.options(Runtime.version().feature(), "node"));
+    start(member, Main.class, JvmOptionsFile.options("node"));
   }
 
   /** Starts a node with these classes first on its class path. */

@@ -28,8 +28,10 @@ public final class KuboClient {
   private static final int MAX_RESPONSE_BYTES = 64 * 1024;
   private static final int MAX_QUOTED_CHARACTERS = 200;
 
-  /** The hash is named because a node's setting Import.HashFunction changes the default. */
-  /** Kubo before 0.40 takes a block above 1 MiB only with the last option. */
+  /**
+   * The hash is named because a node's setting Import.HashFunction changes the default. Kubo before
+   * 0.40 takes a block above 1 MiB only with the last option.
+   */
   private static final String OPTIONS =
       "cid-codec=raw&mhtype=sha2-256&pin=true&allow-big-block=true";
 

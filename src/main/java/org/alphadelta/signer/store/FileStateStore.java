@@ -400,7 +400,7 @@ public final class FileStateStore implements StateStore {
     if (unlock.isEmpty()) {
       throw new IllegalStateException("a chain's state needs the lock of the signer's directory");
     }
-    // computeIfAbsent would hold the map's monitor during a sync, which stops Java 21's simulator.
+    // computeIfAbsent would hold the map's monitor during a sync, and so hold up the other chain.
     if (!chainFiles.containsKey(chain)) {
       chainFiles.put(chain, new ChainFiles(home.disk(), home.layout(), chain, validator));
     }

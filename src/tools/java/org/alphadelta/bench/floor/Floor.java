@@ -85,7 +85,7 @@ public record Floor(int validators, int transactions, int warmUpSeconds, int sec
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
     command.add("-XX:+UseSerialGC");
-    command.addAll(JvmOptionsFile.options(Runtime.version().feature(), "all"));
+    command.addAll(JvmOptionsFile.options("all"));
     command.addAll(options);
     command.addAll(List.of("-cp", System.getProperty("java.class.path", "")));
     command.add(FloorValidator.class.getName());

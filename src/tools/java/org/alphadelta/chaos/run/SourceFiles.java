@@ -63,7 +63,7 @@ final class SourceFiles {
             .findFirst();
     if (javac.isEmpty()) {
       throw OperatorError.usage(
-          "Cannot compile %s, because there is no javac. Install a JDK 21 or newer, and set JAVA_HOME to it."
+          "Cannot compile %s, because there is no javac. Install a JDK 25 or newer, and set JAVA_HOME to it."
               .formatted(sources.getFirst()));
     }
     List<Path> jars = paths.stream().filter(path -> !sources.contains(path)).toList();
@@ -90,7 +90,7 @@ final class SourceFiles {
                 Stream.of(System.getProperty("java.class.path")), jars.stream().map(Path::toString))
             .collect(Collectors.joining(File.pathSeparator));
     List<String> command = new ArrayList<>(List.of(javac.toString(), "-J-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("--release", "21", "-encoding", "UTF-8", "-proc:none", "-nowarn"));
+    command.addAll(List.of("--release", "25", "-encoding", "UTF-8", "-proc:none", "-nowarn"));
     command.addAll(
         List.of(
             "-Xmaxerrs", String.valueOf(MAX_ERRORS), "-cp", classPath, "-d", classes.toString()));
@@ -113,7 +113,7 @@ final class SourceFiles {
       throw new OperatorError(ExitCode.USAGE, output);
     } else if (process.exitValue() != 0) {
       throw OperatorError.usage(
-          "%s cannot compile for Java 21 (%s). Set JAVA_HOME to a JDK 21 or newer."
+          "%s cannot compile for Java 25 (%s). Set JAVA_HOME to a JDK 25 or newer."
               .formatted(
                   javac, output.stream().findFirst().orElse("exit code " + process.exitValue())));
     }

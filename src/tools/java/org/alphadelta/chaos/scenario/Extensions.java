@@ -93,7 +93,7 @@ public final class Extensions {
         }
       } catch (UnsupportedClassVersionError e) {
         throw OperatorError.usage(
-            "The class " + name + " is for a newer Java. Compile it with --release 21.");
+            "The class " + name + " is for a newer Java. Compile it with --release 25.");
       } catch (ClassNotFoundException | LinkageError e) {
         problems.add(
             "Cannot load the class %s (%s). Compile it for this version of adn. Its directory must match its package, and its libraries need --with too."

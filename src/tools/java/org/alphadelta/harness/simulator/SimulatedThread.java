@@ -94,8 +94,7 @@ final class SimulatedThread {
     try {
       return method.invoke(receiver, arguments);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(
-          "The simulator does not know this JDK. Use Java 21 or 25.", e);
+      throw new IllegalStateException("The simulator does not know this JDK. Use Java 25.", e);
     }
   }
 

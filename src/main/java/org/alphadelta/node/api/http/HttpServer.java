@@ -23,9 +23,7 @@ import org.eclipse.jetty.server.handler.CrossOriginHandler;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.component.LifeCycle;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
-import org.eclipse.jetty.util.thread.ThreadPool;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 
 /**
@@ -93,25 +91,7 @@ public final class HttpServer implements HttpPort {
    */
   private static Server newJetty() {
     return new Server(
-        createThreadPool(Runtime.version()),
-        new ScheduledExecutorScheduler("http-deadlines", true),
-        null);
-  }
-
-  /**
-   * Returns virtual threads from Java 24 on. Before that, a selector or a monitor pins the carrier
-   * thread (JEP 491), and a small machine has too few carriers for that.
-   */
-  static ThreadPool createThreadPool(Runtime.Version java) {
-    if (java.feature() >= 24) {
-      return new VirtualThreadPool(0);
-    }
-    QueuedThreadPool pool = new QueuedThreadPool(Integer.MAX_VALUE);
-    pool.setName("adn-http");
-    pool.setDaemon(true);
-    pool.setReservedThreads(0);
-    pool.setStopTimeout(0); // close() has already waited for the requests
-    return pool;
+        new VirtualThreadPool(0), new ScheduledExecutorScheduler("http-deadlines", true), null);
   }
 
   /** Loads Jetty's classes without opening a port. Call it on a spare thread during start-up. */

@@ -89,7 +89,7 @@ class LongHaltIT {
             .toList();
     Launch fixed =
         Launch.ofBuiltJar()
-            .withOptions(JvmOptionsFile.options(Runtime.version().feature(), "node"))
+            .withOptions(JvmOptionsFile.options("node"))
             .withOptions(List.of("-XX:TieredStopAtLevel=4"));
     Launch sound =
         fixed.withClassPathPrefix(
