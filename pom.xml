@@ -79,10 +79,10 @@
     <prometheus.version>1.10.0</prometheus.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <jackson.version>2.23.1</jackson.version>
-    <victools.version>4.38.0</victools.version>
+    <jackson.version>3.3.1</jackson.version>
+    <victools.version>5.0.0</victools.version>
     <classmate.version>1.8.0</classmate.version>
-    <networknt.version>1.5.9</networknt.version>
+    <networknt.version>3.0.9</networknt.version>
     <jspecify.version>1.0.1</jspecify.version>
     <guava.version>33.8.0-jre</guava.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
@@ -108,7 +108,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -262,20 +262,16 @@
       <version>${protobuf.version}</version>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
     </dependency>
 
     <!-- Generates the OpenAPI schemas from the JSON records. -->
@@ -550,7 +546,7 @@
       <scope>test</scope>
       <exclusions>
         <exclusion>
-          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <groupId>tools.jackson.dataformat</groupId>
           <artifactId>jackson-dataformat-yaml</artifactId>
         </exclusion>
         <exclusion>

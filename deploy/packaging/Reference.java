@@ -1,5 +1,5 @@
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -91,7 +91,7 @@ final class Reference {
     StringBuilder page = new StringBuilder(CATALOGUE);
     page.append(section("adn chaos list", run("chaos", "list")));
     for (JsonNode entry : new ObjectMapper().readTree(run("chaos", "list", "-o", "json"))) {
-      String name = entry.path("name").asText();
+      String name = entry.path("name").asString("");
       page.append(section(name, run("chaos", "show", name)));
     }
     return page.toString();

@@ -1,6 +1,5 @@
 package org.alphadelta;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.Resources;
 import java.io.IOException;
 import java.net.JarURLConnection;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Installs examples/wallet as npm would, but offline: the libraries come from the console's
@@ -24,13 +24,13 @@ public final class ExampleWallet {
   /** Fails if the verifier's package.json and pom.xml name different versions of a library. */
   public static void install(Path directory) throws IOException {
     Path verifier =
-        SOURCES.resolve(dependencies(SOURCES).path("adn-verifier").asText().replace("file:", ""));
+        SOURCES.resolve(dependencies(SOURCES).path("adn-verifier").asString().replace("file:", ""));
     Path modules = directory.resolve("node_modules");
     copy(SOURCES, directory, 1);
     copy(verifier, modules.resolve("adn-verifier"), 1);
     for (var library : dependencies(verifier).properties()) {
       String folder =
-          "META-INF/resources/webjars/" + library.getKey() + "/" + library.getValue().asText();
+          "META-INF/resources/webjars/" + library.getKey() + "/" + library.getValue().asString();
       var found =
           (JarURLConnection) Resources.getResource(folder + "/package.json").openConnection();
       try (FileSystem jar =

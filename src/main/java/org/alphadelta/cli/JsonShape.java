@@ -1,8 +1,8 @@
 package org.alphadelta.cli;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Lets a command print the same JSON keys in every state, so that scripts need no special cases.

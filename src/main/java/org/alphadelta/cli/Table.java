@@ -39,7 +39,7 @@ public final class Table {
   public Table rowsFromFields(Object json) {
     Json.toTree(json).properties().stream()
         .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
-        .forEach(field -> row(field.getKey(), field.getValue().asText()));
+        .forEach(field -> row(field.getKey(), field.getValue().asString("")));
     return this;
   }
 

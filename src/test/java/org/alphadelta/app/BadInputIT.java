@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that each mistake of an operator or untrusted client gives the right message and exit
@@ -343,7 +343,7 @@ class BadInputIT {
                   .body()
                   .path("genesis")
                   .path("source")
-                  .asText())
+                  .asString())
           .isEqualTo("peers");
       assertThat(node.log()).contains("genesis.cache was damaged").contains("quarantine");
     }
@@ -400,7 +400,7 @@ class BadInputIT {
           .until(
               node,
               "/v1/node/status",
-              a -> a.body().path("genesis").path("sentence").asText().equals("0 of 3 needed"));
+              a -> a.body().path("genesis").path("sentence").asString().equals("0 of 3 needed"));
       Adn.Outcome status = Adn.run("status", "--home", home.toString());
       assertThat(status.exitCode()).isEqualTo(ExitCode.CANNOT_TELL);
       assertThat(status.out()).contains("unknown").contains("0 of 3 needed");
@@ -456,7 +456,7 @@ class BadInputIT {
     validator()
         .until(
             "/v1/proposals/" + proposal,
-            answer -> answer.body().path("status").asText().equals("withdrawn"));
+            answer -> answer.body().path("status").asString().equals("withdrawn"));
     refusesAVoteAfterTheEnd(validator().propose(terms));
   }
 
@@ -490,7 +490,7 @@ class BadInputIT {
   }
 
   private static String id(JsonNode proposal) {
-    return proposal.path("proposal_id").asText();
+    return proposal.path("proposal_id").asString();
   }
 
   private static Adn.Outcome vote(String proposal, String ballot) {
@@ -501,9 +501,9 @@ class BadInputIT {
   private static void refusal(SoleValidator.Answer answer, String code) {
     assertThat(answer.status()).isBetween(400, 499);
     assertThat(answer.contentType()).startsWith("application/problem+json");
-    assertThat(answer.body().path("code").asText()).isEqualTo(code);
-    assertThat(answer.body().path("actual").asText()).isNotEmpty();
-    assertThat(answer.body().path("expected").asText()).isNotEmpty();
+    assertThat(answer.body().path("code").asString()).isEqualTo(code);
+    assertThat(answer.body().path("actual").asString()).isNotEmpty();
+    assertThat(answer.body().path("expected").asString()).isNotEmpty();
   }
 
   /** Creates a home that has keys but no pin file or genesis. */

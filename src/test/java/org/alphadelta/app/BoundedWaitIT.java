@@ -122,7 +122,7 @@ class BoundedWaitIT {
 
   private static boolean isIncluded(LiveMember node, Hash id) {
     return node.ask("/network/alpha/transaction/" + id.hex())
-        .filter(answer -> answer.path("status").asText().equals("included"))
+        .filter(answer -> answer.path("status").asString().equals("included"))
         .isPresent();
   }
 

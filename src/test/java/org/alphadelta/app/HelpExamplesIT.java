@@ -1,7 +1,5 @@
 package org.alphadelta.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the examples of {@code --help} on a real node, first while it runs and then when it is
@@ -134,12 +134,14 @@ class HelpExamplesIT {
   /** Provides the files, addresses and ids that the examples name. */
   private void prepare(SoleValidator sole) throws IOException {
     Path terms = sole.draft("upgrade.terms", SoleValidator.FAR);
-    String proposal = sole.propose(terms).path("proposal_id").asText();
+    String proposal = sole.propose(terms).path("proposal_id").asString();
     sole.until("/v1/journal/streams/governor/events", a -> a.body().toString().contains(proposal));
     words.put("5f0c93ab", proposal.substring(0, 8));
     words.put(
         "http://[^ ]+",
-        Json.parse(Files.readString(sole.home().resolve("run/admin.json"))).path("rest").asText());
+        Json.parse(Files.readString(sole.home().resolve("run/admin.json")))
+            .path("rest")
+            .asString());
     words.put("axtest1[^ ]+|alice", sole.address());
     // Two days of quick blocks pass the horizon, and traffic can shorten any period of them.
     words.put("--voting-period 2d", "--voting-period 2h --yes");
@@ -166,7 +168,7 @@ class HelpExamplesIT {
     JsonNode account =
         sole.get("/network/program/credits.alpha/mapping/account/" + sole.address() + "?proof=true")
             .body();
-    JsonNode block = sole.get("/network/alpha/block/" + account.path("height").asText()).body();
+    JsonNode block = sole.get("/network/alpha/block/" + account.path("height").asString()).body();
     files.put(
         "answers.json",
         Files.writeString(directory.resolve("answers.json"), account + "\n" + block));
@@ -189,7 +191,7 @@ class HelpExamplesIT {
     Path signed = wallet.sign(directory.resolve("pay.tx"), sole.pair(), sole.nextSequence());
     files.put("pay.tx", signed);
     JsonNode sent = Wallet.type("tx send %s --home %s --wait", signed, sole.home()).json();
-    words.put("(?<=tx show )[0-9a-f]{64}", sent.path("transaction").asText());
+    words.put("(?<=tx show )[0-9a-f]{64}", sent.path("transaction").asString());
     sole.until("/network/delta/block/1", answer -> answer.status() == 200);
   }
 
@@ -242,7 +244,7 @@ class HelpExamplesIT {
         && !printed.getFirst().has("error")
         && !printed.getFirst().has("manifest")) {
       keys.computeIfAbsent(example, first -> new HashSet<>())
-          .add(ImmutableList.copyOf(printed.getFirst().fieldNames()));
+          .add(ImmutableList.copyOf(printed.getFirst().propertyNames()));
     }
   }
 

@@ -28,7 +28,8 @@ class IdentityIT {
       sole.startDelta();
       type(sole, "validator rotate-key --yes --saved " + Rotations.writeNextKey(sole.home()));
       sole.runTo(sole.get("/network/alpha/height/latest").body().path("height").asLong() + 15);
-      sole.until("/v1/validators", all -> !all.body().findValuesAsText("address").contains(first));
+      sole.until(
+          "/v1/validators", all -> !all.body().findValuesAsString("address").contains(first));
       assertThat(type(sole, "proposal list")).contains(", earlier key) to v1 (");
 
       upgrade(sole);
@@ -38,7 +39,7 @@ class IdentityIT {
 
       sole.until(
           "/v1/validators",
-          all -> all.body().findValuesAsText("identity").equals(List.of(first, first)));
+          all -> all.body().findValuesAsString("identity").equals(List.of(first, first)));
       assertThat(type(sole, "validator list")).contains("v1 (", ", this node)");
       assertThat(sole.metrics())
           .contains(
@@ -56,7 +57,7 @@ class IdentityIT {
             + ChainTiming.ON_DEMAND.activationHeight(
                 sole.get("/network/alpha/height/latest").body().path("height").asLong());
     type(sole, "upgrade propose --yes --block-interval-ms 100 --activation-height " + activation);
-    String id = sole.newestProposal(0).path("proposal_id").asText();
+    String id = sole.newestProposal(0).path("proposal_id").asString();
     type(sole, "proposal vote " + id + " yes --yes");
     sole.until(
         "/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());

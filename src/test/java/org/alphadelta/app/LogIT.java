@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import org.alphadelta.harness.Launch;
 import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Reads everything that a real node prints. */
 class LogIT {
@@ -32,7 +32,7 @@ class LogIT {
       configure(sole, JSON);
       Adn.RunningNode first = sole.start(INFO);
       String proposal =
-          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
+          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asString();
       assertThat(level(sole, "governance.vote-cast", "off")).isEqualTo(ExitCode.DONE);
       assertThat(level(sole, "governanse", "off")).isEqualTo(ExitCode.NO);
       assertThat(level(sole, "governance", "loud")).isEqualTo(ExitCode.USAGE);
@@ -119,10 +119,10 @@ class LogIT {
     for (String line : log.lines().toList()) {
       assertThat(line).startsWith("{");
       JsonNode json = Json.parse(line);
-      assertThat(OffsetDateTime.parse(json.path("time").asText())).isNotNull();
-      assertThat(json.path("level").asText()).isIn("INFO", "WARN", "ERROR");
-      assertThat(LogCode.of(json.path("code").asText())).as(line).isPresent();
-      codes.add(json.path("code").asText());
+      assertThat(OffsetDateTime.parse(json.path("time").asString())).isNotNull();
+      assertThat(json.path("level").asString()).isIn("INFO", "WARN", "ERROR");
+      assertThat(LogCode.of(json.path("code").asString())).as(line).isPresent();
+      codes.add(json.path("code").asString());
     }
     return codes;
   }

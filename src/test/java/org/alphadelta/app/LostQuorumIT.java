@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Destroys two of a mainnet's four keys, and types the commands of {@code
@@ -219,7 +219,8 @@ class LostQuorumIT {
     for (String owner : owners) {
       JsonNode shown =
           cli.type("account show %s --node %s --pins %s -o json", owner, url(node), pins).json();
-      all.addAll(List.of(shown.at("/alpha/balance").asText(), shown.at("/delta/balance").asText()));
+      all.addAll(
+          List.of(shown.at("/alpha/balance").asString(), shown.at("/delta/balance").asString()));
     }
     return all;
   }

@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** An RPC node accepts transfers while the only validator is down. */
 @Simulated
@@ -52,7 +52,7 @@ class LostTransactionIT {
         JsonNode waited = validator.broadcastAndWait(rpc, pay(alpha, b, 0, 1_000)).body();
         JsonNode status =
             NodeHttpClient.at(URI.create(rpc.rest()))
-                .get("/network/alpha/transaction/" + waited.path("id").asText());
+                .get("/network/alpha/transaction/" + waited.path("id").asString());
         assertThat(waited.path("height").asLong())
             .isPositive()
             .isEqualTo(status.path("height").asLong());
@@ -64,7 +64,7 @@ class LostTransactionIT {
         assertThat(funded.path("fee").asLong()).isPositive();
         validator.until(
             rpc,
-            "/network/alpha/transaction/" + funded.path("transaction").asText(),
+            "/network/alpha/transaction/" + funded.path("transaction").asString(),
             answer -> answer.body().has("height"));
         validator.stop();
 
@@ -86,13 +86,13 @@ class LostTransactionIT {
       set(home, "adn.mempool.expire-after = 1s");
       try (Adn.RunningNode rpc = Adn.RunningNode.start(home, directory.resolve("again.log"))) {
         JsonNode dropped = awaitStatus(validator, rpc, stranded, "dropped").path("dropped");
-        assertThat(dropped.path("reason").asText()).isEqualTo("expired");
-        assertThat(dropped.path("scope").asText()).isEqualTo("this-node");
+        assertThat(dropped.path("reason").asString()).isEqualTo("expired");
+        assertThat(dropped.path("scope").asString()).isEqualTo("this-node");
         JsonNode shown = Wallet.type("tx show %s --node %s", stranded.id(), rpc.rest()).json();
-        assertThat(shown.at("/dropped/reason").asText()).isEqualTo("expired");
+        assertThat(shown.at("/dropped/reason").asString()).isEqualTo("expired");
         // The sequence number is free again.
         JsonNode waited = validator.broadcastAndWait(rpc, pay(alpha, A, 1, 2)).body();
-        assertThat(waited.at("/dropped/reason").asText()).isEqualTo("expired");
+        assertThat(waited.at("/dropped/reason").asString()).isEqualTo("expired");
       }
     }
   }
@@ -108,7 +108,7 @@ class LostTransactionIT {
     }
     wallet.transfer(rpc, to, 2_000).isRefused(3, wallet.address());
     JsonNode sent = Wallet.type("tx send %s --node %s", file, rpc.rest()).json();
-    assertThat(sent.path("status").asText()).isEqualTo("pending");
+    assertThat(sent.path("status").asString()).isEqualTo("pending");
     assertThat(Wallet.type("tx send %s --node %s", file, rpc.rest()).json()).isEqualTo(sent);
     return spent + sent.path("fee").asLong();
   }
@@ -118,11 +118,11 @@ class LostTransactionIT {
       throws IOException {
     JsonNode paid = Wallet.type("tx send %s --node %s --wait", file, rpc.rest()).json();
     assertThat(Wallet.type("tx send %s --node %s", file, rpc.rest()).json()).isEqualTo(paid);
-    String id = paid.path("transaction").asText();
+    String id = paid.path("transaction").asString();
     assertThat(Wallet.type("tx show %s --node %s", id, rpc.rest()).json()).isEqualTo(paid);
     JsonNode block =
-        Wallet.type("block show %s --node %s", paid.path("height").asText(), rpc.rest()).json();
-    assertThat(block.path("transactions").findValuesAsText("id")).contains(id);
+        Wallet.type("block show %s --node %s", paid.path("height").asString(), rpc.rest()).json();
+    assertThat(block.path("transactions").findValuesAsString("id")).contains(id);
     Path pins = validator.genesis(0).resolve("pins.json");
     JsonNode account =
         Wallet.type("account show %s --node %s --pins %s", wallet.address(), rpc.rest(), pins)
@@ -147,7 +147,7 @@ class LostTransactionIT {
     JsonNode accepted =
         NodeHttpClient.at(URI.create(node.rest()))
             .post("/network/transaction/broadcast", "application/octet-stream", signed.canonical());
-    assertThat(accepted.path("id").asText()).isEqualTo(signed.id().hex());
+    assertThat(accepted.path("id").asString()).isEqualTo(signed.id().hex());
     return signed;
   }
 
@@ -157,7 +157,7 @@ class LostTransactionIT {
         .until(
             node,
             "/network/alpha/transaction/" + signed.id().hex(),
-            answer -> answer.body().path("status").asText().equals(status))
+            answer -> answer.body().path("status").asString().equals(status))
         .body();
   }
 }

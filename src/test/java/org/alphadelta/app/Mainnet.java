@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -30,6 +29,7 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.transaction.Payload;
+import tools.jackson.databind.JsonNode;
 
 /** A small mainnet of real processes, each of which runs a {@link Release} of the test's choice. */
 public record Mainnet(LiveNetwork network) implements AutoCloseable {
@@ -104,7 +104,7 @@ public record Mainnet(LiveNetwork network) implements AutoCloseable {
 
   public static boolean has(LiveMember node, ConditionCode code) {
     return node.ask("/v1/node/conditions")
-        .filter(all -> all.findValuesAsText("code").contains(code.label()))
+        .filter(all -> all.findValuesAsString("code").contains(code.label()))
         .isPresent();
   }
 

@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +20,7 @@ import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** One of four validators is frozen, and another is killed meanwhile, which halts the chains. */
 @Simulated
@@ -46,9 +46,9 @@ class OneIncidentIT {
       network.kill(killed);
       await("a long stall", () -> liveness(witness).path("idle_seconds").asInt() >= 49);
       assertThat(liveness(witness).path("not_signing"))
-          .extracting(JsonNode::asText)
+          .extracting(JsonNode::asString)
           .containsExactlyInAnyOrder(frozen.address(), killed.address())
-          .containsExactlyElementsOf(liveness(witness).findValuesAsText("validator"));
+          .containsExactlyElementsOf(liveness(witness).findValuesAsString("validator"));
       assertThat(status(witness).exitCode()).isEqualTo(ExitCode.NO);
       assertThat(status(killed).exitCode()).isEqualTo(ExitCode.UNREACHABLE);
 
@@ -74,12 +74,12 @@ class OneIncidentIT {
     JsonNode incidents = OperatorCommands.json(explain).path("incidents");
 
     assertThat(incidents).as(text).hasSize(1);
-    assertThat(incidents.at("/0/sentence").asText()).contains(frozen.address(), killed.address());
+    assertThat(incidents.at("/0/sentence").asString()).contains(frozen.address(), killed.address());
     assertThat(incidents.at("/0/unexplained")).as(text).isEmpty();
     assertThat(text.lines().mapToInt(line -> 1 + line.length() / SCREEN_COLUMNS).sum())
         .as(text)
         .isLessThanOrEqualTo(SCREEN_LINES);
-    return incidents.findValuesAsText("label");
+    return incidents.findValuesAsString("label");
   }
 
   private static Adn.Outcome status(LiveMember member) {

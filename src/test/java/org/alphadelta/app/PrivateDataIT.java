@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -45,6 +44,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Plants a marker in each secret and private address of a cluster's machine, turns every logger up,
@@ -176,7 +176,9 @@ class PrivateDataIT {
             List.of(1),
             Terminal.words(
                 "--signer %s --validator-key %s --signer-port %s",
-                keys.path("link_key").asText(), keys.path("validator_key").asText(), ports.get(2)));
+                keys.path("link_key").asString(),
+                keys.path("validator_key").asString(),
+                ports.get(2)));
     Path genesis = directory.resolve("genesis");
     SoleValidator.genesis(genesis, SoleValidator.NETWORK, address);
     HomeSetup.copyPins(genesis, home.root());
@@ -205,7 +207,7 @@ class PrivateDataIT {
     secrets.add(Base64.getEncoder().encodeToString(GATEWAY_LOGIN.getBytes(ISO_8859_1)));
     secrets.add(Files.readString(home.passphrase()).strip());
 
-    return Json.parse(joined).path("signer_node").asText();
+    return Json.parse(joined).path("signer_node").asString();
   }
 
   private Adn.RunningNode startWithEveryLoggerUp() throws IOException {

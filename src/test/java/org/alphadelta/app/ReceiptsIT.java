@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.alphadelta.protocol.ledger.state.Receipt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Follows the receipts of a validator's own payments through a restart and an upgrade. */
 @NotInMainnetBuild
@@ -37,10 +37,10 @@ class ReceiptsIT {
       sole.start();
       sole.startDelta();
       List<String> ids =
-          IntStream.range(0, PAYMENTS).mapToObj(i -> pay(sole, i).path("id").asText()).toList();
+          IntStream.range(0, PAYMENTS).mapToObj(i -> pay(sole, i).path("id").asString()).toList();
       sole.until(
           "/network/delta/transaction/" + ids.getLast(), answer -> answer.body().has("height"));
-      assertThat(verified(sole).at("/value/transaction").asText()).isEqualTo(ids.getFirst());
+      assertThat(verified(sole).at("/value/transaction").asString()).isEqualTo(ids.getFirst());
 
       long activation = ChainTiming.ON_DEMAND.activationHeight(ChainTiming.DELTA_GATE + 1);
       sole.approve();
@@ -53,7 +53,7 @@ class ReceiptsIT {
           sole.start();
           sole.until("/network/delta/block/1?generation=1", answer -> answer.status() == 200);
         }
-        assertThat(pay(sole, i).path("code").asText()).isEqualTo("nonce-used");
+        assertThat(pay(sole, i).path("code").asString()).isEqualTo("nonce-used");
       }
       JsonNode exported =
           SoleValidator.command(
@@ -99,7 +99,7 @@ class ReceiptsIT {
                 "/network/program/credits.delta/mapping/account/%s:%s?proof=true"
                     .formatted(sole.address(), nonce(0)))
             .body();
-    JsonNode block = sole.get("/network/delta/block/" + entry.path("height").asText()).body();
+    JsonNode block = sole.get("/network/delta/block/" + entry.path("height").asString()).body();
     Path answers = Files.writeString(directory.resolve("answers.json"), entry + "\n" + block);
     return SoleValidator.command(
         "verify", "proof", answers.toString(), "--genesis", sole.pair().toString());

@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Sends the {@link SampleRequests} to a node that has a transfer, a proposal and a vote in its
@@ -65,12 +65,12 @@ class RestExamplesIT {
           Map.of("parameters", hex(validator.genesis(1).resolve(parameters))));
     }
     postAdmin("/v1/admin/proposals", Map.of("terms", terms));
-    String first = validator.newestProposal(0).path("proposal_id").asText();
+    String first = validator.newestProposal(0).path("proposal_id").asString();
     postAdmin("/v1/admin/proposals/{proposal}/withdraw", Map.of("proposal", first));
     validator.until(
-        "/v1/proposals/" + first, p -> p.body().path("status").asText().equals("withdrawn"));
+        "/v1/proposals/" + first, p -> p.body().path("status").asString().equals("withdrawn"));
     postAdmin("/v1/admin/proposals", Map.of("terms", terms));
-    String proposal = validator.newestProposal(1).path("proposal_id").asText();
+    String proposal = validator.newestProposal(1).path("proposal_id").asString();
     postAdmin("/v1/admin/votes", Map.of("proposal", proposal));
     postAdmin("/v1/admin/transfers", Map.of("address", validator.address()));
     validator.until(
@@ -115,7 +115,7 @@ class RestExamplesIT {
                 BodyPublishers.ofString(Json.write(request).utf8()))
             .body()
             .path("change_id")
-            .asText();
+            .asString();
     validator.until("/v1/validators/changes/" + id, change -> change.status() == 200);
     return id;
   }
@@ -199,11 +199,11 @@ class RestExamplesIT {
 
       Map<String, Object> order = AdminOrders.next("alpha", validator.address(), 17);
       order.put("memo", "c3bc");
-      String id = admin.post("/v1/admin/transfers", "TransferRequest", order).path("id").asText();
+      String id = admin.post("/v1/admin/transfers", "TransferRequest", order).path("id").asString();
       validator.included(id);
       JsonNode paid = client.get("/network/alpha/transaction/" + id).at("/transaction/payload");
-      assertThat(paid.path("amount").asText()).isEqualTo("17");
-      assertThat(paid.path("memo").asText()).isEqualTo("c3bc");
+      assertThat(paid.path("amount").asString()).isEqualTo("17");
+      assertThat(paid.path("memo").asString()).isEqualTo("c3bc");
 
       SignedTransaction signed = validator.transfer(validator.alpha());
       client.post(
@@ -254,13 +254,13 @@ class RestExamplesIT {
         .endsWith(wallet("delta", once));
     once[5] += "\r";
     assertThat(runWallet("delta", once).output()).contains("U+000D");
-    assertThat(validator.get("/network/delta/transactions").body().findValuesAsText("nonce"))
+    assertThat(validator.get("/network/delta/transactions").body().findValuesAsString("nonce"))
         .hasSize(2);
 
     JsonNode account =
         validator.get("/network/program/credits.delta/mapping/account/" + address).body();
     assertThat(wallet("delta", "balance", address))
-        .startsWith(account.at("/value/balance").asText() + " credits, next sequence 1\n");
+        .startsWith(account.at("/value/balance").asString() + " credits, next sequence 1\n");
     assertThat(wallet("delta", "follow", "1", height("delta")))
         .containsSubsequence(address + " 50000\n", address + " -> " + validator.address() + " 7");
   }
@@ -271,7 +271,7 @@ class RestExamplesIT {
         .get("/network/" + chain + "/height/latest")
         .body()
         .path("height")
-        .asText();
+        .asString();
   }
 
   private static String wallet(String chain, String... words) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A node behind real nginx and HAProxy. Clients connect from different loopback addresses. {@code
@@ -243,7 +243,7 @@ class ReverseProxyIT {
         Splitter.on(',').withKeyValueSeparator('=').split(position.substring("position ".length()));
     List<String> events = new ArrayList<>();
     for (JsonNode end : ends) {
-      String stream = end.path("stream").asText();
+      String stream = end.path("stream").asString();
       LongStream.rangeClosed(
               Bookmark.parse(seen.getOrDefault(stream, "0")).sequence() + 1,
               end.path("sequence").asLong())

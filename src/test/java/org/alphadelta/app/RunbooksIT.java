@@ -56,7 +56,8 @@ class RunbooksIT {
       type(Runbook.named("keys").section("a-key-has-signed-twice"));
       type(Runbook.named("nodes-disagree").section("two-certified-histories"));
 
-      proposal = sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
+      proposal =
+          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asString();
       // Not even root can write into a folder that is a file.
       Path certificates = new HomeLayout(sole.home()).certificates();
       Files.deleteIfExists(certificates);
@@ -83,7 +84,7 @@ class RunbooksIT {
         "/v1/node/conditions",
         all ->
             all.status() == 200
-                && all.body().findValuesAsText("code").contains(code.label()) == active);
+                && all.body().findValuesAsString("code").contains(code.label()) == active);
   }
 
   private void type(Runbook page) throws IOException {

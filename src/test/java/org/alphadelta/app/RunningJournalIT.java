@@ -3,8 +3,6 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +19,8 @@ import org.alphadelta.node.api.EventClient;
 import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Checks that {@code adn journal} can query a running node and follow its events across a restart.
@@ -47,7 +47,7 @@ class RunningJournalIT {
       await().atMost(SoleValidator.PATIENCE).until(() -> !watched.err().isEmpty());
       EventReader reader = new EventReader(sole);
       String proposal =
-          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asText();
+          sole.propose(sole.draft("terms", SoleValidator.FAR)).path("proposal_id").asString();
       sole.vote(proposal, "no");
       sole.until(
           "/v1/journal/streams/governor/events",
@@ -110,7 +110,7 @@ class RunningJournalIT {
     await().atMost(SoleValidator.PATIENCE).until(() -> events(watched, "vote").count() > 0);
     assertThat(events(watched, "vote")).hasSize(1);
     // Before it proposes, a fast test has to drive the young chain on with transfers.
-    assertThat(events(watched, "transaction").map(one -> one.at("/payload/type").asText()))
+    assertThat(events(watched, "transaction").map(one -> one.at("/payload/type").asString()))
         .filteredOn(type -> !type.equals("transfer_public"))
         .containsExactly("submit_proposal", "cast_vote");
     await()
@@ -120,7 +120,7 @@ class RunningJournalIT {
 
   private static List<Long> alphaHeights(Typed watched) {
     return events(watched, "head")
-        .filter(head -> head.at("/chain/chain").asText().equals("alpha"))
+        .filter(head -> head.at("/chain/chain").asString().equals("alpha"))
         .map(head -> head.path("height").asLong())
         .toList();
   }
@@ -130,7 +130,7 @@ class RunningJournalIT {
     return out.substring(0, out.lastIndexOf('\n') + 1)
         .lines()
         .<JsonNode>map(Json::parse)
-        .filter(event -> event.path("topic").asText().equals(topic));
+        .filter(event -> event.path("topic").asString().equals(topic));
   }
 
   private static void awaitStarts(Typed followed, int starts) {
@@ -148,7 +148,7 @@ class RunningJournalIT {
         "/v1/journal/state",
         a ->
             a.body()
-                .findValuesAsText("stream")
+                .findValuesAsString("stream")
                 .containsAll(List.of("genesis", "governor", "node")));
     replayGivesTheStatesOfTheLiveActors(sole);
   }
@@ -172,10 +172,10 @@ class RunningJournalIT {
   private static void replayGivesTheStatesOfTheLiveActors(SoleValidator sole) throws Exception {
     List<String> compared = new ArrayList<>();
     for (JsonNode live : sole.get("/v1/journal/state").body().path("streams")) {
-      String stream = live.path("stream").asText();
-      String event = stream + " " + live.path("sequence").asText();
+      String stream = live.path("stream").asString();
+      String event = stream + " " + live.path("sequence").asString();
       String replayed = run(sole, "replay", "--to", event, "--stream", stream, "-o", "json");
-      assertThat(replayed).as(event).contains(live.path("state_hash").asText());
+      assertThat(replayed).as(event).contains(live.path("state_hash").asString());
       compared.add(stream);
     }
     assertThat(compared).contains("genesis", "governor", "node");
@@ -220,8 +220,8 @@ class RunningJournalIT {
     }
 
     private static String told(JsonNode record) {
-      StringBuilder text = new StringBuilder(record.path("stream").asText());
-      SAME.forEach(field -> text.append(" ").append(record.path(field).asText()));
+      StringBuilder text = new StringBuilder(record.path("stream").asString());
+      SAME.forEach(field -> text.append(" ").append(record.path(field).asString()));
       return text.toString();
     }
   }

@@ -1,8 +1,5 @@
 package org.alphadelta.app;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,6 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.alphadelta.cli.Typed;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Runs the two journal verifiers: {@code adn journal verify} (the first) and {@code
@@ -38,19 +38,23 @@ public final class SecondVerifier {
         JsonNode json = new JsonMapper().readTree(printed);
         Set<String> places = new TreeSet<>();
         for (JsonNode finding : json.path("findings")) {
-          String kind = finding.path("kind").asText();
+          String kind = finding.path("kind").asString();
           if (OF_BYTES.contains(kind)) {
             places.add(
-                kind + " " + finding.path("file").asText() + " " + finding.path("byte").asText());
+                kind
+                    + " "
+                    + finding.path("file").asString()
+                    + " "
+                    + finding.path("byte").asString());
           }
         }
         return new Judgement(
             exitCode,
-            json.path("verdict").asText(),
+            json.path("verdict").asString(),
             json.path("events").asInt(),
             json.path("streams").asInt(),
             places);
-      } catch (JsonProcessingException e) {
+      } catch (JacksonException e) {
         throw new IllegalStateException("no JSON, exit code " + exitCode + ": " + printed, e);
       }
     }

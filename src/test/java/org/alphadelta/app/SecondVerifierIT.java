@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,6 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that the Java and Python journal verifiers agree on a real validator's journal, both
@@ -202,9 +202,9 @@ public class SecondVerifierIT {
     List<String> expected = new ArrayList<>();
     StringBuilder cases = new StringBuilder();
     for (JsonNode test : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
-      PublicKey key = PublicKey.ofHex(test.path("key").asText());
-      Bytes message = Bytes.of(test.path("msg").asText().getBytes(StandardCharsets.UTF_8));
-      Bytes signature = Bytes.ofHex(test.path("sig").asText());
+      PublicKey key = PublicKey.ofHex(test.path("key").asString());
+      Bytes message = Bytes.of(test.path("msg").asString().getBytes(StandardCharsets.UTF_8));
+      Bytes signature = Bytes.ofHex(test.path("sig").asString());
       boolean verifies = Ed25519.verifier().verify(key, message, new Signature(signature));
       expected.add(verifies + " " + Ed25519.isValid(key));
       cases.append(key.hex() + "," + message.hex() + "," + signature.hex() + "\n");

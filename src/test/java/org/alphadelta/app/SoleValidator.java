@@ -3,9 +3,6 @@ package org.alphadelta.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -61,6 +58,9 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.leveldb.LevelEngine;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A devnet whose only validator is a process, real or simulated. Its home is a copy of a prepared
@@ -130,7 +130,7 @@ public final class SoleValidator implements AutoCloseable {
       sole.stop();
       Directories.copy(sole.home(), sole.older());
       sole.start();
-      sole.vote(sole.propose(sole.draft("terms", FAR)).path("proposal_id").asText(), "no");
+      sole.vote(sole.propose(sole.draft("terms", FAR)).path("proposal_id").asString(), "no");
       sole.until(
           "/v1/journal/streams/governor/events",
           a -> a.body().toString().contains("governor.tally-recorded"));
@@ -383,7 +383,7 @@ public final class SoleValidator implements AutoCloseable {
   }
 
   String token() {
-    return adminFile().path("token").asText();
+    return adminFile().path("token").asString();
   }
 
   private JsonNode adminFile() {
@@ -454,7 +454,7 @@ public final class SoleValidator implements AutoCloseable {
   public JsonNode approve() {
     JsonNode proposal =
         propose(draft("terms", ChainTiming.ON_DEMAND.activationHeight(ChainTiming.DELTA_GATE + 1)));
-    String id = proposal.path("proposal_id").asText();
+    String id = proposal.path("proposal_id").asString();
     command("proposal", "vote", id, "yes", "--home", home.toString(), "--yes");
     until("/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());
     return proposal;
@@ -503,10 +503,10 @@ public final class SoleValidator implements AutoCloseable {
   public ChainId alpha() {
     JsonNode hash = get("/network/genesis/hash?chain=alpha").body();
     return new ChainId(
-        Labeled.of(NetworkId.class, hash.path("network").asText()).orElseThrow(),
+        Labeled.of(NetworkId.class, hash.path("network").asString()).orElseThrow(),
         0,
         ChainKind.ALPHA,
-        Hash.ofHex(hash.path("genesis_hash").asText()));
+        Hash.ofHex(hash.path("genesis_hash").asString()));
   }
 
   public KeyPair key() {
@@ -541,7 +541,7 @@ public final class SoleValidator implements AutoCloseable {
   private static JsonNode json(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalStateException("no JSON: " + text, e);
     }
   }

@@ -50,7 +50,7 @@ class StopSignalIT {
             directory.resolve("signer"),
             words -> SoleValidator.command(words.toArray(String[]::new)));
     setup.run("init", "--network", "devnet");
-    String nobody = setup.run("status").path("link_key").asText() + "@127.0.0.1:1";
+    String nobody = setup.run("status").path("link_key").asString() + "@127.0.0.1:1";
     Path log = directory.resolve("signer.log");
     Process signer =
         Launch.start(

@@ -95,7 +95,7 @@ class StuckMempoolIT {
 
   private static String lookUp(LiveMember node, SignedTransaction signed, String field) {
     return node.ask("/network/alpha/transaction/" + signed.id().hex())
-        .map(json -> json.at(field).asText())
+        .map(json -> json.at(field).asString())
         .orElse("");
   }
 

@@ -1,10 +1,10 @@
 package org.alphadelta.app;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.operator.access.HomeFiles;
+import tools.jackson.databind.JsonNode;
 
 /** A holder of credits, who has an encrypted key file and the URL of a node, but no home. */
 public record Wallet(Path key, Path passphrase, String address) {
@@ -14,7 +14,7 @@ public record Wallet(Path key, Path passphrase, String address) {
     Path passphrase = directory.resolve("wallet.passphrase");
     HomeFiles.createFile(passphrase, "correct horse\n", true);
     JsonNode made = type("keys generate %s --passphrase-file %s", key, passphrase).json();
-    return new Wallet(key, passphrase, made.at("/addresses/" + SoleValidator.NETWORK).asText());
+    return new Wallet(key, passphrase, made.at("/addresses/" + SoleValidator.NETWORK).asString());
   }
 
   /** Uses a validator's key file. */

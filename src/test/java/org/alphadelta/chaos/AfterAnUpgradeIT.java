@@ -61,9 +61,9 @@ class AfterAnUpgradeIT {
       network.start(leftOut);
       await("second generation after a restart", () -> keepsUp(leftOut, 2, height));
 
-      assertThat(governor.ask("/v1/upgrades").orElseThrow().findValuesAsText("proposal_id"))
+      assertThat(governor.ask("/v1/upgrades").orElseThrow().findValuesAsString("proposal_id"))
           .containsExactly(second.id(), first.id());
-      assertThat(governor.ask("/v1/upgrades/" + first.id()).orElseThrow().path("step").asText())
+      assertThat(governor.ask("/v1/upgrades/" + first.id()).orElseThrow().path("step").asString())
           .isEqualTo("completed");
       network.stop(List.of(leftOut));
       OperatorCommands.run(List.of("journal", "verify", "--home", leftOut.home().toString()));

@@ -3,8 +3,6 @@ package org.alphadelta.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Evaluates the queries of the shipped panels with promtool, on the metrics of an incident. */
 class DashboardsIT {
@@ -70,7 +70,8 @@ class DashboardsIT {
     for (String dashboard : List.of("overview", "cluster")) {
       JsonNode panel = findPanel(dashboard, "Signs");
       assertShows(panel, shown);
-      assertThat(panel.at("/fieldConfig/defaults/mappings/0/options/" + shown + "/color").asText())
+      assertThat(
+              panel.at("/fieldConfig/defaults/mappings/0/options/" + shown + "/color").asString())
           .isEqualTo(colour);
     }
   }
@@ -107,7 +108,7 @@ class DashboardsIT {
     Path file = Path.of("deploy/grafana/dashboards", dashboard + ".json");
     return new JsonMapper()
         .readTree(file.toFile()).findParents("targets").stream()
-            .filter(panel -> panel.path("title").asText().equals(title))
+            .filter(panel -> panel.path("title").asString().equals(title))
             .findFirst()
             .orElseThrow();
   }
@@ -116,7 +117,7 @@ class DashboardsIT {
     String colour = "";
     for (JsonNode step : panel.at("/fieldConfig/defaults/thresholds/steps")) {
       if (step.path("value").isNull() || step.path("value").asInt() <= value) {
-        colour = step.path("color").asText();
+        colour = step.path("color").asString();
       }
     }
     return colour;
@@ -124,7 +125,7 @@ class DashboardsIT {
 
   /** Asserts the greatest value of the panel's series. */
   private void assertShows(JsonNode panel, int value) throws IOException {
-    String query = "max(" + panel.at("/targets/0/expr").asText().replace("$node", ".*") + ")";
+    String query = "max(" + panel.at("/targets/0/expr").asString().replace("$node", ".*") + ")";
     var expected =
         Map.of("expr", query, "exp_samples", List.of(Map.of("labels", "{}", "value", value)));
     var test =

@@ -2,7 +2,6 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +56,7 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * After a real upgrade, signs messages for the source chains with the key of a validator that has
@@ -271,14 +271,14 @@ class DepartedKeyIT {
         .ifPresent(
             shown -> {
               for (JsonNode one : shown.path("evidence")) {
-                assertThat(one.path("offender").path("key").asText())
+                assertThat(one.path("offender").path("key").asString())
                     .isEqualTo(offender.key().hex());
                 offences.add(
-                    one.path("chain").asText()
+                    one.path("chain").asString()
                         + " "
-                        + one.path("kind").asText()
+                        + one.path("kind").asString()
                         + " "
-                        + one.path("type").asText());
+                        + one.path("type").asString());
               }
             });
     return offences;

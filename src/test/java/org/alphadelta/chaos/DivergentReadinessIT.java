@@ -2,7 +2,6 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -21,6 +20,7 @@ import org.alphadelta.harness.Waiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One of four real validators runs a patched build that reports readiness for a different genesis
@@ -86,13 +86,13 @@ class DivergentReadinessIT {
   private static long attestations(LiveMember member) {
     return member
         .ask("/v1/journal/streams/governor/events?from=1&limit=500")
-        .map(page -> page.path("events").findValuesAsText("manifest"))
+        .map(page -> page.path("events").findValuesAsString("manifest"))
         .map(all -> all.stream().filter(m -> m.contains("readiness-recorded")).count())
         .orElse(0L);
   }
 
   private static List<String> texts(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).toList();
+    return array.valueStream().map(JsonNode::asString).toList();
   }
 
   private static String metrics(LiveMember member) throws IOException, InterruptedException {

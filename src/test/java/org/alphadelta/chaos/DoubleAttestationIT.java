@@ -2,7 +2,6 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +26,7 @@ import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.protocol.wire.GenesisMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A governor attests two different genesis pairs for one generation to three validators. The true
@@ -109,15 +109,15 @@ class DoubleAttestationIT {
   private static void shows(LiveMember witness, GenesisPairId pair, LiveMember villain) {
     JsonNode shown = witness.ask("/v1/evidence").orElseThrow();
     assertThat(shown.path("count").asInt()).isEqualTo(1);
-    assertThat(shown.path("offenders").get(0).path("address").asText())
+    assertThat(shown.path("offenders").get(0).path("address").asString())
         .isEqualTo(villain.address());
     JsonNode offence = shown.path("evidence").get(0);
-    assertThat(offence.path("kind").asText()).isEqualTo("double-attestation");
-    assertThat(offence.path("offender").path("key").asText()).isEqualTo(villain.key().hex());
+    assertThat(offence.path("kind").asString()).isEqualTo("double-attestation");
+    assertThat(offence.path("offender").path("key").asString()).isEqualTo(villain.key().hex());
     assertThat(
             List.of(
-                offence.path("first").path("value").asText(),
-                offence.path("second").path("value").asText()))
+                offence.path("first").path("value").asString(),
+                offence.path("second").path("value").asString()))
         .doesNotHaveDuplicates()
         .contains(pair.alpha().hex() + "/" + pair.delta().hex());
     JsonNode governors = witness.ask("/network/governors").orElseThrow().path("governors");
@@ -133,12 +133,12 @@ class DoubleAttestationIT {
   private static List<String> proofs(LiveMember witness) {
     return witness
         .ask("/v1/evidence")
-        .map(shown -> shown.findValuesAsText("canonical"))
+        .map(shown -> shown.findValuesAsString("canonical"))
         .orElseGet(List::of);
   }
 
   private static long journaled(LiveMember witness) {
-    return witness.ask(EVENTS).orElseThrow().findValuesAsText("manifest").stream()
+    return witness.ask(EVENTS).orElseThrow().findValuesAsString("manifest").stream()
         .filter("genesis.attested-twice.1"::equals)
         .count();
   }

@@ -2,7 +2,6 @@ package org.alphadelta.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +33,7 @@ import org.alphadelta.protocol.consensus.round.Proposers;
 import org.alphadelta.protocol.wire.PeerMessage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Runs three validators and one that double-signs. The evidence must be verified, stored once,
@@ -59,26 +59,26 @@ class EvidenceIT {
       equivocate(network, villain, witness);
       JsonNode shown = evidence(witness).orElseThrow();
       assertThat(shown.path("offenders")).hasSize(1);
-      assertThat(shown.path("offenders").get(0).path("address").asText())
+      assertThat(shown.path("offenders").get(0).path("address").asString())
           .isEqualTo(villain.address());
       assertThat(shown.path("evidence")).hasSize(shown.path("count").asInt());
-      assertThat(shown.findValuesAsText("canonical")).doesNotHaveDuplicates();
-      assertThat(shown.findValuesAsText("kind")).contains("double-vote", "double-proposal");
+      assertThat(shown.findValuesAsString("canonical")).doesNotHaveDuplicates();
+      assertThat(shown.findValuesAsString("kind")).contains("double-vote", "double-proposal");
       for (JsonNode offence : shown.path("evidence")) {
-        assertThat(offence.path("offender").path("key").asText()).isEqualTo(villain.key().hex());
+        assertThat(offence.path("offender").path("key").asString()).isEqualTo(villain.key().hex());
         assertThat(offence.path("first").path("value"))
             .isNotEqualTo(offence.path("second").path("value"));
       }
-      List<String> proofs = shown.findValuesAsText("canonical");
+      List<String> proofs = shown.findValuesAsString("canonical");
       network.kill(witness);
       network.start(witness);
       assertThat(
               Waiting.until(
                   PATIENCE,
-                  () -> holds(witness, e -> e.findValuesAsText("canonical").containsAll(proofs))))
+                  () -> holds(witness, e -> e.findValuesAsString("canonical").containsAll(proofs))))
           .as("after a kill, found %s, expected %s", evidence(witness), proofs)
           .isTrue();
-      tells(witness, villain, evidence(witness).orElseThrow().path("count").asText());
+      tells(witness, villain, evidence(witness).orElseThrow().path("count").asString());
       network.stop(network.members());
       assertThat(
               OperatorCommands.run(
@@ -97,7 +97,9 @@ class EvidenceIT {
         WireClient.dial(witness.p2pPort(), network.pair(), villain.nodeKeys(), Optional.of(key))) {
       Predicate<JsonNode> both =
           shown ->
-              shown.findValuesAsText("kind").containsAll(List.of("double-vote", "double-proposal"));
+              shown
+                  .findValuesAsString("kind")
+                  .containsAll(List.of("double-vote", "double-proposal"));
       assertThat(
               Waiting.until(
                   PATIENCE,
@@ -154,7 +156,7 @@ class EvidenceIT {
     assertThat(OperatorCommands.status(witness.home()))
         .containsPattern("evidence +" + count + " against " + Pattern.quote(villain.label()));
     JsonNode json = Json.parse(OperatorCommands.status(witness.home(), "--output=json"));
-    assertThat(json.path("evidence").asText()).isEqualTo(count);
-    assertThat(json.path("offenders").get(0).asText()).isEqualTo(villain.address());
+    assertThat(json.path("evidence").asString()).isEqualTo(count);
+    assertThat(json.path("offenders").get(0).asString()).isEqualTo(villain.address());
   }
 }

@@ -3,7 +3,6 @@ package org.alphadelta.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Takes one proposal from submission to withdrawal on a validator, using operator commands. */
 @NotInMainnetBuild
@@ -70,10 +70,10 @@ class GovernanceIT {
 
   private void aProposalIsReadableByKeyWithAProofAgainstACertifiedBlock() throws IOException {
     JsonNode stored = get(MAPPINGS + "network_upgrade_proposals/" + id + "?proof=true");
-    JsonNode block = get("/network/alpha/block/" + stored.path("height").asText());
+    JsonNode block = get("/network/alpha/block/" + stored.path("height").asString());
     Path answers = Files.writeString(directory.resolve("answers"), stored + "\n" + block);
 
-    assertThat(stored.path("value").path("proposal_id").asText()).isEqualTo(id);
+    assertThat(stored.path("value").path("proposal_id").asString()).isEqualTo(id);
     adn(0, "verify", "proof", answers, "--genesis", directory.resolve("genesis/genesis.pair"));
     adn(3, "verify", "proof", answers, "--genesis", directory.resolve("successor/genesis.pair"));
   }
@@ -207,7 +207,7 @@ class GovernanceIT {
   }
 
   private String proposal(String field) {
-    return get("/v1/proposals/" + id).path(field).asText();
+    return get("/v1/proposals/" + id).path(field).asString();
   }
 
   private JsonNode get(String path) {

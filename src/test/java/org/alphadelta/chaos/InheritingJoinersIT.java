@@ -3,7 +3,6 @@ package org.alphadelta.chaos;
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +31,7 @@ import org.alphadelta.storage.genesis.CertificateStore;
 import org.alphadelta.storage.signing.AttestationSlot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * All four validators vote for chains that inherit their accounts, so nobody stays. Five nodes that

@@ -3,7 +3,6 @@ package org.alphadelta.chaos;
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Kills one of four validators after its Yes vote, and restarts it once the others have switched to
@@ -122,9 +122,9 @@ class LaggardIT {
         .hasSize(2)
         .allSatisfy(
             one ->
-                assertThat(one.path("status").asText())
+                assertThat(one.path("status").asString())
                     .isEqualTo(
-                        one.path("proposal_id").asText().equals(approved.id())
+                        one.path("proposal_id").asString().equals(approved.id())
                             ? "approved"
                             : "lapsed"));
   }

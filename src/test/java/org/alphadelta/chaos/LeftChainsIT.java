@@ -99,7 +99,7 @@ class LeftChainsIT {
     assertThat(
             OperatorCommands.json(List.of("journal", "verify", "--home", node.home().toString()))
                 .path("findings")
-                .findValuesAsText("kind"))
+                .findValuesAsString("kind"))
         .contains("unchecked");
     assertThat(node.status().orElseThrow().conditions()).isEmpty();
     assertThat(blocks).doesNotExist();

@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -34,6 +32,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the shipped rules and dashboards on a real Prometheus that scrapes real validators. */
 @NotInMainnetBuild
@@ -131,7 +131,7 @@ class MonitoringIT {
    */
   private static void hasData(Prometheus prometheus, Path file, String nodes) throws IOException {
     JsonNode dashboard = new JsonMapper().readTree(file.toFile());
-    String choice = dashboard.at("/templating/list/1/query").asText();
+    String choice = dashboard.at("/templating/list/1/query").asString();
     assertThat(prometheus.query(choice.replaceAll("label_values\\((.*), instance\\)", "$1")))
         .as(choice)
         .isNotEmpty();
@@ -139,13 +139,13 @@ class MonitoringIT {
       String query =
           target
               .path("expr")
-              .asText()
+              .asString()
               .replace("$node", nodes)
               .replace("$__rate_interval", "2m")
               .replace("$__range", "30m");
       List<String> labels =
           LEGEND_LABEL
-              .matcher(target.path("legendFormat").asText())
+              .matcher(target.path("legendFormat").asString())
               .results()
               .map(label -> label.group(1))
               .toList();

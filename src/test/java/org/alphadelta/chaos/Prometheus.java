@@ -2,8 +2,6 @@ package org.alphadelta.chaos;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -17,6 +15,8 @@ import java.util.stream.StreamSupport;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.Ports;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A real Prometheus on loopback, with the shipped configuration and rules. */
 record Prometheus(Process process, int port) implements AutoCloseable {
@@ -51,7 +51,7 @@ record Prometheus(Process process, int port) implements AutoCloseable {
     try (InputStream body = uri.toURL().openStream()) {
       return StreamSupport.stream(
               new JsonMapper().readTree(body).at("/data/result").spliterator(), false)
-          .filter(series -> !series.at("/value/1").asText().equals("NaN"))
+          .filter(series -> !series.at("/value/1").asString().equals("NaN"))
           .toList();
     }
   }

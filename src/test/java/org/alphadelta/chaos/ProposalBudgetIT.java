@@ -136,8 +136,8 @@ class ProposalBudgetIT {
 
   private static String open(LiveMember member) {
     for (var proposal : member.node().get("/v1/proposals").path("proposals")) {
-      if (proposal.path("status").asText().equals("open")) {
-        return proposal.path("proposal_id").asText();
+      if (proposal.path("status").asString().equals("open")) {
+        return proposal.path("proposal_id").asString();
       }
     }
     return "";

@@ -70,7 +70,7 @@ class UnattestedGenesisIT {
   private static String sentence(LiveMember node, String code) {
     return node.ask("/v1/node/conditions").stream()
         .flatMap(json -> Streams.stream(json.path("conditions")))
-        .filter(one -> one.path("code").asText().equals(code))
+        .filter(one -> one.path("code").asString().equals(code))
         .map(Object::toString)
         .findFirst()
         .orElse("");

@@ -2,8 +2,6 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,6 +25,8 @@ import org.alphadelta.journal.NodeEvents;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.root.JournaledActors;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Runs commands in this process and captures their stdout, stderr and exit code. */
 public final class Cli {
@@ -145,6 +145,6 @@ public final class Cli {
   public static String init(Path home, String network) throws IOException {
     JsonNode made = new Cli().type("init -o json --home %s --network %s", home, network).json();
     QuickKeys.in(home);
-    return made.path("validator").path("address").asText();
+    return made.path("validator").path("address").asString();
   }
 }

@@ -1,7 +1,6 @@
 package org.alphadelta.cli;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import org.alphadelta.node.api.json.EventApi.GapEventJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.Topic;
+import tools.jackson.databind.PropertyNamingStrategies;
 
 /** Generates the part of docs/reference/events.md that lists the topics and their fields. */
 final class EventsPage {
@@ -41,7 +41,7 @@ final class EventsPage {
       page.append(
           "| `%s` | %s | %s |\n"
               .formatted(
-                  SnakeCaseStrategy.INSTANCE.translate(field.getName()),
+                  PropertyNamingStrategies.SNAKE_CASE.nameForField(null, null, field.getName()),
                   field.getAccessor().isAnnotationPresent(Json.Numeric.class)
                       ? "number"
                       : type(field.getGenericType()),

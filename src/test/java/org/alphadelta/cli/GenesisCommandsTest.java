@@ -2,7 +2,6 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests the commands that create, verify and import a genesis, and each way in which they refuse a
@@ -85,7 +85,7 @@ class GenesisCommandsTest {
     assertThat(Files.readAllBytes(directory.resolve("again/genesis.pair")))
         .isEqualTo(Files.readAllBytes(pair));
     for (String chain : List.of("alpha", "delta")) {
-      String cid = made.path(chain + "_params_hash").asText();
+      String cid = made.path(chain + "_params_hash").asString();
       assertThat(Files.readAllBytes(directory.resolve("again").resolve(cid)))
           .isEqualTo(Files.readAllBytes(directory.resolve("again/" + chain + ".params")));
     }
@@ -93,7 +93,7 @@ class GenesisCommandsTest {
     assertThat(hash.json().path("alpha.hash")).isEqualTo(made.path("alpha_hash"));
     cli.run("genesis", "show", pair, "--pins", pins).exitsWith(0);
     assertThat(cli.run("genesis", "show", pair).out())
-        .contains(governor + ": 1,000 credits", made.path("delta_hash").asText())
+        .contains(governor + ": 1,000 credits", made.path("delta_hash").asString())
         .containsOnlyOnce("43,200 blocks, about 24 h")
         .doesNotContain("_");
   }
@@ -103,11 +103,11 @@ class GenesisCommandsTest {
     Path list = Files.writeString(directory.resolve("list"), governor + "=5\n" + other + "=7\n");
     createWith("stored", "--generation 0 --accounts " + list).exitsWith(0);
 
-    assertThat(shown("genesis/alpha.params").path("alpha.supply").asText()).isEqualTo("1000");
-    assertThat(shown("stored").path("delta.supply").asText()).isEqualTo("12");
-    assertThat(shown("stored/genesis.pair").path("alpha.supply").asText()).isEqualTo("12");
+    assertThat(shown("genesis/alpha.params").path("alpha.supply").asString()).isEqualTo("1000");
+    assertThat(shown("stored").path("delta.supply").asString()).isEqualTo("12");
+    assertThat(shown("stored/genesis.pair").path("alpha.supply").asString()).isEqualTo("12");
     Directories.delete(directory.resolve("stored/state"));
-    assertThat(shown("stored").path("alpha.supply").asText()).isEqualTo("unknown");
+    assertThat(shown("stored").path("alpha.supply").asString()).isEqualTo("unknown");
   }
 
   @Test
@@ -201,7 +201,7 @@ class GenesisCommandsTest {
   void aPeriodIsBlocksOrATimeThatIsRoundedUp(String period, String blocks) throws Exception {
     createWith("timed", "--generation 0 --yes --voting-period " + period).exitsWith(0);
 
-    assertThat(shown("timed").path("alpha.voting_period").asText()).isEqualTo(blocks);
+    assertThat(shown("timed").path("alpha.voting_period").asString()).isEqualTo(blocks);
   }
 
   @ParameterizedTest
@@ -221,7 +221,7 @@ class GenesisCommandsTest {
   @Test
   void importCreatesSigningStatesAttestsAndCaches() throws Exception {
     Cli.Outcome imported = cli.type("genesis import %s --home %s -o json", pair, home).exitsWith(0);
-    assertThat(imported.json().path("role").asText()).isEqualTo("governor");
+    assertThat(imported.json().path("role").asString()).isEqualTo("governor");
     assertThat(imported.json().path("attested").asBoolean()).isTrue();
     HomeLayout layout = new HomeLayout(home);
     GenesisPair read = InputFile.read(pair, GenesisPair.CODEC);
@@ -267,7 +267,7 @@ class GenesisCommandsTest {
     JsonNode imported = cli.type("genesis import %s --home %s -o json", pair, guest).json();
 
     assertThat(imported.path("attested").asBoolean()).isFalse();
-    assertThat(imported.path("role").asText()).isEqualTo("observer");
+    assertThat(imported.path("role").asString()).isEqualTo("observer");
     assertThat(
             new AttestationSlot(
                     new FileDisk(), new HomeLayout(guest), NetworkId.TESTNET, 0, key(other))

@@ -2,9 +2,6 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Command;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks that terminal control sequences from a node, a file or an argument never reach the
@@ -164,7 +164,7 @@ class HostileTextTest {
     new Cli().run("init", "--home", home, "--network", "testnet");
     Path conf = home.resolve("config/adn.conf");
     String good = Files.readString(conf);
-    String escaped = JsonNodeFactory.instance.textNode(HOSTILE).toString();
+    String escaped = JsonNodeFactory.instance.stringNode(HOSTILE).toString();
     for (String line :
         List.of(
             escaped + " = 1", "adn.p2p.host = " + escaped, HOSTILE, "adn.role = \"" + HOSTILE)) {

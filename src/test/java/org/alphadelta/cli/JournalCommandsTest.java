@@ -2,8 +2,6 @@ package org.alphadelta.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the journal commands on an intact journal, a damaged journal and an export. */
 @Tag("campaign")
@@ -184,7 +184,7 @@ class JournalCommandsTest {
               List.of(new ValidatorApi.NameJson(voter, new DisplayName("carol"), false))));
       String words = "show --grep carol --home " + home + " --node " + node.url();
       assertThat(typed(OK, words).out()).contains("carol (");
-      assertThat(typed(OK, words + " -o json").json().path("event_voter_name").asText())
+      assertThat(typed(OK, words + " -o json").json().path("event_voter_name").asString())
           .isEqualTo("carol");
     }
   }
@@ -199,8 +199,8 @@ class JournalCommandsTest {
     assertThat(lines).hasSize(Histories.records().size());
     for (String line : lines) {
       JsonNode event = JSON.readTree(line);
-      assertThat(event.path("time").asText()).endsWith("Z");
-      assertThat(event).noneMatch(JsonNode::isContainerNode);
+      assertThat(event.path("time").asString()).endsWith("Z");
+      assertThat(event).noneMatch(JsonNode::isContainer);
     }
   }
 
@@ -211,7 +211,7 @@ class JournalCommandsTest {
         .contains("\"ballot\" : \"yes\"");
     JsonNode json =
         JSON.readTree(journal(OK, "show", "governor 2", "--home", home, "-o", "json").out());
-    assertThat(json.path("sequence").asText()).isEqualTo("2");
+    assertThat(json.path("sequence").asString()).isEqualTo("2");
   }
 
   @Test

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class JournalServeTest {
@@ -58,14 +58,14 @@ class JournalServeTest {
     assertThat(url.getHost()).isEqualTo("127.0.0.1");
     assertThat(get("/", "localhost:9")).contains(" 200 ", "text/html");
     assertThat(json("/v1/journal").path("problems")).isNotEmpty();
-    assertThat(json("/v1/journal/events").findValuesAsText("reading"))
+    assertThat(json("/v1/journal/events").findValuesAsString("reading"))
         .contains("known", "unreadable");
-    assertThat(json("/v1/proposals?limit=1").path("code").asText()).isEqualTo("journal-only");
+    assertThat(json("/v1/proposals?limit=1").path("code").asString()).isEqualTo("journal-only");
     JsonNode verified =
         await()
             .atMost(Duration.ofMinutes(1))
             .until(() -> json("/v1/journal/verification"), found -> found.hasNonNull("result"));
-    assertThat(verified.at("/result/verdict").asText()).isEqualTo("wrong");
+    assertThat(verified.at("/result/verdict").asString()).isEqualTo("wrong");
     for (String host : List.of("example.org", "localhost.example.org", "127.0.0.1.example.org")) {
       assertThat(get("/v1/journal", host)).contains(" 421 ", "wrong-host");
     }
@@ -95,11 +95,11 @@ class JournalServeTest {
 
     assertThat(json("/v1/journal?origin=two").path("events").asInt()).isEqualTo(14);
     assertThat(json("/v1/journal?origin=lost").path("status").asInt()).isEqualTo(400);
-    assertThat(json("/console/sources").at("/problems/0").asText()).startsWith("lost: ");
+    assertThat(json("/console/sources").at("/problems/0").asString()).startsWith("lost: ");
     String votes = "/console/merged?type=vote-recorded&limit=4";
     JsonNode page = json(votes);
     assertThat(page.findValues("origins")).hasSize(4).allMatch(origins -> origins.size() == 2);
-    assertThat(json(votes + "&cursor=" + page.path("next").asText()).path("events")).hasSize(2);
+    assertThat(json(votes + "&cursor=" + page.path("next").asString()).path("events")).hasSize(2);
   }
 
   @Test
@@ -114,17 +114,17 @@ class JournalServeTest {
 
     assertThat(awaitDone("/v1/journal/explain/evidence?origin=cheater").path("sentences"))
         .isEmpty();
-    assertThat(awaitDone("/v1/journal/explain/evidence").at("/sentences/0/origin").asText())
+    assertThat(awaitDone("/v1/journal/explain/evidence").at("/sentences/0/origin").asString())
         .isEqualTo(home.getFileName().toString());
     JsonNode verified = awaitDone("/v1/journal/verification").path("result");
-    assertThat(verified.path("verdict").asText()).isEqualTo("wrong");
-    assertThat(verified.findValuesAsText("origin")).contains("damaged");
+    assertThat(verified.path("verdict").asString()).isEqualTo("wrong");
+    assertThat(verified.findValuesAsString("origin")).contains("damaged");
   }
 
   private JsonNode awaitDone(String target) {
     return await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> json(target), found -> found.path("state").asText().equals("done"));
+        .until(() -> json(target), found -> found.path("state").asString().equals("done"));
   }
 
   @Test
@@ -134,11 +134,11 @@ class JournalServeTest {
     arguments.add("--home=" + JournalHome.of(other, records));
     serve();
 
-    assertThat(json("/console/sources").at("/problems/0").asText()).contains(" audit events ");
-    assertThat(json("/console/merged?order=oldest&limit=200").findValuesAsText("stream"))
+    assertThat(json("/console/sources").at("/problems/0").asString()).contains(" audit events ");
+    assertThat(json("/console/merged?order=oldest&limit=200").findValuesAsString("stream"))
         .hasSizeGreaterThan(Histories.records().size())
         .doesNotContain("audit");
-    assertThat(json("/console/merged?stream=audit").at("/events/0/event/id").asText())
+    assertThat(json("/console/merged?stream=audit").at("/events/0/event/id").asString())
         .isEqualTo("audit 4200");
   }
 
@@ -153,7 +153,7 @@ class JournalServeTest {
       assertThat(json(query).path("events"))
           .extracting(event -> event.path("occurred_millis").longValue() / 1_000)
           .containsExactly(10L, 80L, 100L, 90L, 30L);
-      assertThat(json(query + "&severity=critical").findValuesAsText("severity"))
+      assertThat(json(query + "&severity=critical").findValuesAsString("severity"))
           .containsExactly("critical", "info");
     }
   }
@@ -168,7 +168,7 @@ class JournalServeTest {
     command.start();
     await().atMost(Duration.ofMinutes(1)).until(() -> out.toString().endsWith("\n"));
     assertThat(out.toString()).as(err.toString()).contains("\"url\"");
-    url = URI.create(Json.parse(out.toString()).path("url").asText());
+    url = URI.create(Json.parse(out.toString()).path("url").asString());
   }
 
   private JsonNode json(String target) throws IOException {

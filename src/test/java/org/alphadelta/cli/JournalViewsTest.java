@@ -76,7 +76,7 @@ class JournalViewsTest {
     assertThat(run(show)).hasLineCount(1).startsWith(time + "  " + id);
     assertThat(query(show, "occurred")).containsExactly(time);
     assertThat(run("show " + id)).contains("\n" + time);
-    assertThat(Json.parse(run("show -o json " + id)).path("occurred").asText()).isEqualTo(time);
+    assertThat(Json.parse(run("show -o json " + id)).path("occurred").asString()).isEqualTo(time);
     assertThat(run("explain").lines().filter(line -> line.contains("[" + id)))
         .singleElement()
         .asString()
@@ -105,7 +105,7 @@ class JournalViewsTest {
     assertThat(
             Json.parse(run("explain -o json" + other))
                 .at("/incidents/0/observations")
-                .findValuesAsText("label"))
+                .findValuesAsString("label"))
         .contains("chain-stalled", "node-paused");
   }
 
@@ -164,7 +164,7 @@ class JournalViewsTest {
   private List<String> query(String words, String field) {
     return run(words + " -o json")
         .lines()
-        .map(line -> Json.parse(line).path(field).asText())
+        .map(line -> Json.parse(line).path(field).asString())
         .toList();
   }
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.net.URI;
@@ -98,6 +96,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests the commands that use a node: the requests they send, their output, and the exit code for
@@ -334,9 +334,8 @@ class NodeCommandsTest {
 
     JsonNode last = run("proposal show ID --watch --home HOME -o json").json();
 
-    assertThat(last.path("status").asText()).isEqualTo("approved");
-    assertThat(last.fieldNames())
-        .toIterable()
+    assertThat(last.path("status").asString()).isEqualTo("approved");
+    assertThat(last.propertyNames())
         .containsExactlyElementsOf(Iterables.concat(Json.keys(TallyJson.class), List.of("votes")));
     refused(run("proposal show ID --votes --home HOME"), 4, "height 45");
   }
@@ -548,7 +547,7 @@ class NodeCommandsTest {
         .containsSubsequence("needed 3", Responses.address(4).toString(), "no", "at height 6");
     JsonNode json = run("proposal show ID --votes --home HOME -o json").json();
     assertThat(json.at("/needed").asInt()).isEqualTo(3);
-    assertThat(json.at("/votes/0/ballot").asText()).isEqualTo("no");
+    assertThat(json.at("/votes/0/ballot").asString()).isEqualTo("no");
     refused(run("proposal show ID --votes --verify --home HOME"), 2, "--votes");
   }
 
@@ -638,7 +637,7 @@ class NodeCommandsTest {
     serveJournal(records.subList(1, 2));
 
     Cli.Outcome wrong = cli.run("journal", "verify", "--home", home, "-o", "json").exitsWith(3);
-    assertThat(JSON.readTree(wrong.out()).path("verdict").asText()).isEqualTo("wrong");
+    assertThat(JSON.readTree(wrong.out()).path("verdict").asString()).isEqualTo("wrong");
     serveRecords(1, records);
 
     new Cli()

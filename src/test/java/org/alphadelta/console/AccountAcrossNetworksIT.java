@@ -2,8 +2,6 @@ package org.alphadelta.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.microsoft.playwright.Locator;
 import java.io.IOException;
 import java.net.URI;
@@ -27,6 +25,8 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** One real validator goes from devnet to testnet, and a key is paid on both. */
 @NotInMainnetBuild
@@ -63,7 +63,7 @@ class AccountAcrossNetworksIT {
       }
       String second = pay(sole, NEW, 234);
       String change =
-          type(sole, "proposal set-parameters --transfer-fee=7").at("/change/change_id").asText();
+          type(sole, "proposal set-parameters --transfer-fee=7").at("/change/change_id").asString();
       sole.until("/v1/validators/changes/" + change, answer -> answer.status() == 200);
 
       tab.open(console + "#/accounts/" + OLD + "?network=devnet&generation=0");
@@ -116,7 +116,7 @@ class AccountAcrossNetworksIT {
   private static BlockTrigger startChains(SoleValidator sole, String network) {
     sole.until(
         "/network/genesis/hash?chain=alpha",
-        hash -> hash.body().path("network").asText().equals(network));
+        hash -> hash.body().path("network").asString().equals(network));
     NodeHttpClient node = NodeHttpClient.at(URI.create(sole.node().rest()));
     BlockTrigger trigger = BlockTrigger.start(sole.alpha(), List.of(node), BlockTrigger.FAST);
     trigger.advanceAndAwaitHeight(ChainTiming.DELTA_GATE + 1);
@@ -129,12 +129,13 @@ class AccountAcrossNetworksIT {
             sole,
             "tx transfer --chain alpha --wait --max-fee 99 --to " + to + " --amount " + credits)
         .path("transaction")
-        .asText();
+        .asString();
   }
 
   private static String approveUpgrade(SoleValidator sole) throws IOException {
     String options = "--network testnet --inherit-accounts --activation-height " + ACTIVATION;
-    String id = type(sole, "upgrade propose --yes --wait " + options).path("proposal_id").asText();
+    String id =
+        type(sole, "upgrade propose --yes --wait " + options).path("proposal_id").asString();
     type(sole, "proposal vote " + id + " yes --yes --force --wait");
     sole.until(
         "/v1/proposals/" + id + "/tally", tally -> !tally.body().path("committed").isEmpty());

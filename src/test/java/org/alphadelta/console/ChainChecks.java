@@ -2,8 +2,6 @@ package org.alphadelta.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
@@ -13,6 +11,8 @@ import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The pages about validators, blocks, transactions and accounts, and the search field. */
 final class ChainChecks implements PageChecks {
@@ -116,7 +116,7 @@ final class ChainChecks implements PageChecks {
   /** The trigger has sent a transfer for most blocks of both generations. */
   private static void pagesThroughAnAccount(ConsoleScene scene) throws Exception {
     String address =
-        scene.node().node().get("/network/alpha/transactions").findPath("sender").asText();
+        scene.node().node().get("/network/alpha/transactions").findPath("sender").asString();
     Tab tab = scene.open(scene.node(), "#/accounts/" + address);
     assertThat(rows(tab, HISTORY)).hasCount(25);
     assertThat(rows(tab, HISTORY).first()).containsText("devnet, generation 1");
@@ -159,7 +159,7 @@ final class ChainChecks implements PageChecks {
 
   private static String balanceOfRemaining(ConsoleScene scene) {
     String path = "/network/program/credits.alpha/mapping/account/" + scene.remaining().address();
-    String digits = scene.node().node().get(path).at("/value/balance").asText();
+    String digits = scene.node().node().get(path).at("/value/balance").asString();
     return digits.replaceAll("\\B(?=(\\d{3})+$)", ",");
   }
 

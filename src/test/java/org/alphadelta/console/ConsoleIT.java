@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Chromium follows four real validators through an upgrade, and looks at every page of the console.
@@ -69,7 +69,7 @@ class ConsoleIT {
       ProposedUpgrade.propose(network, network.members().getLast(), passing.activation() + 10);
       await("two proposals", () -> node.node().get("/v1/proposals").path("proposals").size() == 2);
       for (JsonNode one : node.node().get("/v1/proposals").path("proposals")) {
-        String id = one.path("proposal_id").asText();
+        String id = one.path("proposal_id").asString();
         if (!id.equals(passing.id())) {
           type(node, "proposal", "vote", id, "no", "--yes");
         }
@@ -129,7 +129,7 @@ class ConsoleIT {
             "public",
             "--title=<b>Fewer</b> governors",
             "--reason=Its operator has asked for it.");
-    String id = proposed.at("/change/change_id").asText();
+    String id = proposed.at("/change/change_id").asString();
     type(scene.node(), "proposal", "vote", id, "yes", "--yes");
     assertThat(tab.main()).containsText("has 1 of the 3 Yes votes");
     assertThat(tab.main().locator(".rationale")).containsText("<b>Fewer</b> governors");

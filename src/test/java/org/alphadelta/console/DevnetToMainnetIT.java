@@ -140,7 +140,7 @@ class DevnetToMainnetIT {
   private static BlockTrigger startChains(SoleValidator sole, String network) {
     sole.until(
         "/network/genesis/hash?chain=alpha",
-        hash -> hash.body().path("network").asText().equals(network));
+        hash -> hash.body().path("network").asString().equals(network));
     BlockTrigger trigger =
         BlockTrigger.start(
             sole.alpha(),

@@ -2,7 +2,6 @@ package org.alphadelta.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import org.alphadelta.core.chain.GenesisHeader;
 import org.alphadelta.harness.OperatorCommands;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The list of proposals, and the page of one, which stays open from the vote until the swap. */
 final class ProposalsChecks implements PageChecks {

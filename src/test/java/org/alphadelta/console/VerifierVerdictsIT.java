@@ -10,7 +10,6 @@ import static org.alphadelta.protocol.ledger.SplitChains.DELTA_SPLIT;
 import static org.alphadelta.protocol.ledger.SplitChains.PAIR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +65,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 /** The saved verifier, opened in Chromium, gives the same verdicts as the node's own code. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -109,7 +109,7 @@ class VerifierVerdictsIT {
   void onPublishedSignatures() {
     List<List<String>> cases = new ArrayList<>();
     for (JsonNode group : Vectors.json("wycheproof/ed25519_test.json").path("testGroups")) {
-      String key = group.at("/publicKey/pk").asText();
+      String key = group.at("/publicKey/pk").asString();
       group.path("tests").forEach(t -> cases.add(List.of(key, text(t, "msg"), text(t, "sig"))));
     }
     for (JsonNode t : Vectors.json("ed25519-speccheck/cases.json")) {
@@ -129,7 +129,7 @@ class VerifierVerdictsIT {
   }
 
   private static String text(JsonNode json, String field) {
-    return json.path(field).asText();
+    return json.path(field).asString();
   }
 
   private static boolean isSigned(List<String> vector) {

@@ -3,8 +3,6 @@ package org.alphadelta.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.alphadelta.Records.with;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -20,6 +18,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Vectors;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.state.StateProof;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The verifier believes an honest node, and refuses one whose responses the test has forged. */
 final class VerifyChecks implements PageChecks {
@@ -132,7 +132,7 @@ final class VerifyChecks implements PageChecks {
   /** A certificate ends with the last signature of its activation block. */
   private static void forgeCommit(ObjectNode json) {
     ObjectNode upgrade = (ObjectNode) json.at("/upgrades/0");
-    byte[] bytes = Bytes.ofHex(upgrade.path("canonical").asText()).toArray();
+    byte[] bytes = Bytes.ofHex(upgrade.path("canonical").asString()).toArray();
     bytes[bytes.length - 5] ^= 1;
     upgrade.put("canonical", Bytes.of(bytes).hex());
   }
@@ -148,7 +148,7 @@ final class VerifyChecks implements PageChecks {
 
   private static void endWith(ObjectNode json, StateProof.End end) {
     ObjectNode proof = json.withObject("/proof");
-    Bytes honest = Bytes.ofHex(proof.path("canonical").asText());
+    Bytes honest = Bytes.ofHex(proof.path("canonical").asString());
     StateProof forged = with(StateProof.CODEC.decode(honest).orThrow(), "end", end);
     proof.put("canonical", forged.canonical().hex());
   }

@@ -2,12 +2,12 @@ package org.alphadelta.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class Bech32mTest {
   private static final String FILE = "bech32/bip173_bip350.json";
@@ -23,8 +23,8 @@ class Bech32mTest {
     JsonNode valid = Vectors.json(FILE).path("bech32m").path("valid");
     assertThat(valid).hasSize(7);
     for (JsonNode text : valid) {
-      Bech32m.Decoded decoded = Bech32m.decode(text.asText()).orElseThrow();
-      assertThat(text.asText().toLowerCase(Locale.ROOT)).startsWith(decoded.prefix() + "1");
+      Bech32m.Decoded decoded = Bech32m.decode(text.asString()).orElseThrow();
+      assertThat(text.asString().toLowerCase(Locale.ROOT)).startsWith(decoded.prefix() + "1");
     }
   }
 
@@ -33,9 +33,9 @@ class Bech32mTest {
     JsonNode cases = Vectors.json(FILE).path("bech32m").path("invalid");
     assertThat(cases).hasSize(14);
     for (JsonNode invalid : cases) {
-      byte[] bytes = Bytes.ofHex(invalid.path("hexBytes").asText()).toArray();
+      byte[] bytes = Bytes.ofHex(invalid.path("hexBytes").asString()).toArray();
       String text = new String(bytes, StandardCharsets.ISO_8859_1);
-      assertThat(Bech32m.decode(text)).as(invalid.path("reason").asText()).isEmpty();
+      assertThat(Bech32m.decode(text)).as(invalid.path("reason").asString()).isEmpty();
     }
   }
 
@@ -43,18 +43,18 @@ class Bech32mTest {
   void refusesTheOlderChecksumOfBip173() {
     assertThat(Vectors.json(FILE).path("bech32").path("valid"))
         .hasSize(7)
-        .allMatch(text -> Bech32m.decode(text.asText()).isEmpty());
+        .allMatch(text -> Bech32m.decode(text.asString()).isEmpty());
   }
 
   @Test
   void readsTheProgramsOfSegwitAddressesOfVersionOneAndUp() {
     int cases = 0;
     for (JsonNode pair : Vectors.json(FILE).path("segwit").path("valid")) {
-      Bytes script = Bytes.ofHex(pair.get(1).asText());
+      Bytes script = Bytes.ofHex(pair.get(1).asString());
       boolean versionZero = script.at(0) == 0;
-      assertThat(Bech32m.decode(pair.get(0).asText()).isEmpty()).isEqualTo(versionZero);
+      assertThat(Bech32m.decode(pair.get(0).asString()).isEmpty()).isEqualTo(versionZero);
       if (!versionZero) {
-        Bech32m.Decoded decoded = Bech32m.decode(pair.get(0).asText()).orElseThrow();
+        Bech32m.Decoded decoded = Bech32m.decode(pair.get(0).asString()).orElseThrow();
         assertThat(program(decoded).toBytes()).contains(script.slice(2, script.length()));
         cases++;
       }
@@ -66,9 +66,9 @@ class Bech32mTest {
   void refusesSegwitAddressesThatBreakARuleOfTheEncodingItself() {
     int cases = 0;
     for (JsonNode pair : Vectors.json(FILE).path("segwit").path("invalid")) {
-      String reason = pair.get(1).asText().toLowerCase(Locale.ROOT);
+      String reason = pair.get(1).asString().toLowerCase(Locale.ROOT);
       if (OWN_REASONS.stream().anyMatch(reason::contains) && !reason.contains("bech32m instead")) {
-        assertThat(Bech32m.decode(pair.get(0).asText()).flatMap(d -> program(d).toBytes()))
+        assertThat(Bech32m.decode(pair.get(0).asString()).flatMap(d -> program(d).toBytes()))
             .as(reason)
             .isEmpty();
         cases++;

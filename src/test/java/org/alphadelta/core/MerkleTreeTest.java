@@ -2,13 +2,13 @@ package org.alphadelta.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class MerkleTreeTest {
   private static final String FILE = "rfc6962/transparency-dev-merkle-testdata.tar.gz";
@@ -37,7 +37,7 @@ class MerkleTreeTest {
     assertThat(vectors).hasSize(5);
     for (JsonNode vector : vectors) {
       assertThat(MerkleTree.root(leaves.subList(0, vector.path("treeSize").asInt())))
-          .isEqualTo(Hash.of(Base64.getDecoder().decode(vector.path("root").asText())));
+          .isEqualTo(Hash.of(Base64.getDecoder().decode(vector.path("root").asString())));
     }
   }
 

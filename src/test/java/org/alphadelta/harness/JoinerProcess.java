@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import org.alphadelta.node.config.PinFile;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.wire.ListenAddress;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A real node, {@code adn start} in a process of its own with the usual heap, that has keys, pins
@@ -93,7 +93,7 @@ public final class JoinerProcess implements AutoCloseable {
 
   /** The phase of its status; empty while it does not answer. */
   public String phase() {
-    return ask("/v1/node/status").map(s -> s.path("phase").asText()).orElse("");
+    return ask("/v1/node/status").map(s -> s.path("phase").asString()).orElse("");
   }
 
   public String said() throws IOException {

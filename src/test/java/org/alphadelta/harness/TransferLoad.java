@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.operator.client.NodeHttpClient;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Continuously sends transfers between validators through their admin ports. Rejected transfers are
@@ -63,8 +63,8 @@ public final class TransferLoad implements AutoCloseable {
       order.put("max_fee", "1000000");
       order.put(
           "genesis_hash",
-          from.node().get("/network/genesis/hash?chain=" + kind).path("genesis_hash").asText());
-      NodeHttpClient.forAdminPort(admin.path("port").asInt(), admin.path("token").asText())
+          from.node().get("/network/genesis/hash?chain=" + kind).path("genesis_hash").asString());
+      NodeHttpClient.forAdminPort(admin.path("port").asInt(), admin.path("token").asString())
           .post("/v1/admin/transfers", order);
       return true;
     } catch (UncheckedIOException | OperatorError down) {

@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;
@@ -23,6 +22,7 @@ import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi.ChainStatusJson;
 import org.alphadelta.node.api.json.NodeApi.StatusJson;
+import tools.jackson.databind.JsonNode;
 
 /** Builds node responses that have only the components that a test needs. */
 public final class Fixture {

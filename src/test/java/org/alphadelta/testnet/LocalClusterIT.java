@@ -89,12 +89,12 @@ class LocalClusterIT {
     return !hasLostEtcdMember(machine)
         && machine.ask("/v1/cluster").stream()
             .anyMatch(
-                cluster -> cluster.findValuesAsText("state").stream().allMatch("ready"::equals));
+                cluster -> cluster.findValuesAsString("state").stream().allMatch("ready"::equals));
   }
 
   private static boolean hasLostEtcdMember(LiveMember machine) {
     return machine.ask("/v1/node/status").stream()
-        .anyMatch(status -> status.findValuesAsText("code").contains("etcd-member-lost"));
+        .anyMatch(status -> status.findValuesAsString("code").contains("etcd-member-lost"));
   }
 
   private static void await(String what, BooleanSupplier condition) {

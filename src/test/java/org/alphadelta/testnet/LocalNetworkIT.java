@@ -3,7 +3,6 @@ package org.alphadelta.testnet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ServerSocketChannel;
@@ -35,6 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Uses a local network and rehearses its upgrade, through the launcher of an installation. */
 @Tag("full")
@@ -234,7 +234,7 @@ class LocalNetworkIT {
     JsonNode report = adn("upgrade rehearse --validators 2 --home %s --dir %s", home(), scratch);
 
     assertThat(report.path("drops_balances").asBoolean()).isTrue();
-    assertThat(report.findValuesAsText("accounts_after")).containsExactly("1", "1");
+    assertThat(report.findValuesAsString("accounts_after")).containsExactly("1", "1");
   }
 
   @Test
@@ -329,7 +329,7 @@ class LocalNetworkIT {
             "upgrade propose --home %s --yes --wait --activation-height 100000 --block-interval-ms 200 %s",
             home(), differences)
         .path("proposal_id")
-        .asText();
+        .asString();
   }
 
   private String balance(Path home) {

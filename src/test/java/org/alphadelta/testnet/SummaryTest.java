@@ -2,7 +2,6 @@ package org.alphadelta.testnet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class SummaryTest {
   private static final Summary.Check HELD =
@@ -31,7 +31,7 @@ class SummaryTest {
     assertThat(summary(HELD, OPEN).exitCode()).isEqualTo(4);
     assertThat(summary(HELD, OPEN).passed()).isFalse();
     assertThat(summary(HELD, OPEN).lines()).noneMatch(line -> line.contains("FAILED"));
-    assertThat(Json.toTree(summary(OPEN)).path("verdict").asText()).isEqualTo("unknown");
+    assertThat(Json.toTree(summary(OPEN)).path("verdict").asString()).isEqualTo("unknown");
     assertThat(summary(OPEN, BROKEN, OPEN).exitCode()).isEqualTo(3);
   }
 
@@ -41,7 +41,7 @@ class SummaryTest {
 
     assertThat(json.path("passed").asBoolean()).isTrue();
     assertThat(json.at("/checks/0/ok").asBoolean()).isTrue();
-    assertThat(json.at("/checks/0/verdict").asText()).isEqualTo("valid");
+    assertThat(json.at("/checks/0/verdict").asString()).isEqualTo("valid");
     assertThat(json.at("/nodes/0/chains").isNull()).isTrue();
     assertThat(json.at("/nodes/1/chains/alpha").asLong()).isEqualTo(12);
   }

@@ -2,8 +2,6 @@ package org.alphadelta.trust;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.io.MoreFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -18,6 +16,8 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.node.api.console.VerifierFiles;
 import org.alphadelta.node.config.PinFile;
 import org.alphadelta.protocol.genesis.Pins;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The modules of the console's saved verifier, in one Node.js process. */
 final class ConsoleVerifier implements AutoCloseable {

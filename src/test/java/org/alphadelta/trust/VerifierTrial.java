@@ -2,7 +2,6 @@ package org.alphadelta.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +18,7 @@ import org.alphadelta.node.api.json.ChainApi;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.PinFile;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One source answers a verifier that has no other peer. The truth must pass with any pin. A lie
@@ -107,7 +107,7 @@ final class VerifierTrial {
     }
     JsonNode verdicts = console.verify(server.serve(view), pin.pins(), view.owner());
     for (ChainVersion chain : view.generation().chains()) {
-      String verdict = verdicts.path(chain.id().kind().label()).asText();
+      String verdict = verdicts.path(chain.id().kind().label()).asString();
       judge(
           "console",
           Optional.of(verdict).filter(code -> !code.equals("ok")),

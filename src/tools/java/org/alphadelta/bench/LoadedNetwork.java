@@ -140,7 +140,7 @@ record LoadedNetwork(
                     "proposal set-parameters --block-interval-ms 2000 --min-block-interval-ms 1900 --home %s",
                     validators.getFirst().home()))
             .at("/change/change_id")
-            .asText();
+            .asString("");
     awaitAll("the proposal", member -> member.has("validators", "change-proposed"));
     // The votes that come after the deciding one may be refused.
     awaitAll(

@@ -2,10 +2,6 @@ package org.alphadelta.bench;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -15,6 +11,10 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stands in for an etcd of one member on loopback, so that the training runs a signer's client of
@@ -84,7 +84,7 @@ final class TrainingEtcd implements AutoCloseable {
       holds &=
           comparison
               .path("value")
-              .asText()
+              .asString("")
               .equals(values.getOrDefault(readKey(comparison, "key"), ""));
     }
     ArrayNode responses = answer.put("succeeded", holds).putArray("responses");
@@ -97,7 +97,7 @@ final class TrainingEtcd implements AutoCloseable {
   private void apply(JsonNode operation, ObjectNode response) throws IOException {
     if (operation.has("requestPut")) {
       JsonNode put = operation.get("requestPut");
-      values.put(readKey(put, "key"), put.path("value").asText());
+      values.put(readKey(put, "key"), put.path("value").asString(""));
       return;
     }
     JsonNode range = operation.required("requestRange");

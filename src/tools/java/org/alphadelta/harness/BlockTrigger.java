@@ -2,7 +2,6 @@ package org.alphadelta.harness;
 
 import static com.google.common.util.concurrent.Uninterruptibles.awaitUninterruptibly;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +22,7 @@ import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Drives a test chain to a given height by sending one transfer per block. A proposer builds a

@@ -2,7 +2,6 @@ package org.alphadelta.harness;
 
 import static org.alphadelta.harness.Terminal.words;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -18,6 +17,7 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.storage.disk.HomeLayout;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Creates node home directories and genesis files by running the same {@code adn} commands as an
@@ -51,7 +51,7 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
     init.addAll(List.of("--rest-port", String.valueOf(restPort), "--admin-port", "0"));
     peers.forEach(port -> init.addAll(List.of("--peer", host + ":" + port)));
     init.addAll(more);
-    return adn.apply(init).path("validator").path("address").asText("");
+    return adn.apply(init).path("validator").path("address").asString("");
   }
 
   /** Returns the address of a port on 127.0.0.1. */
@@ -75,8 +75,8 @@ public record HomeSetup(Function<List<String>, JsonNode> adn) {
     predecessor.ifPresent(pair -> create.addAll(List.of("--predecessor", pair.alpha().hex())));
     create.addAll(options);
     JsonNode made = adn.apply(create);
-    Hash alpha = Hash.ofHex(made.path("alpha_hash").asText());
-    Hash delta = Hash.ofHex(made.path("delta_hash").asText());
+    Hash alpha = Hash.ofHex(made.path("alpha_hash").asString(""));
+    Hash delta = Hash.ofHex(made.path("delta_hash").asString(""));
     return new GenesisPairId(network, generation.number(), alpha, delta);
   }
 

@@ -1,10 +1,9 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +28,8 @@ import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.storage.disk.HomeLayout;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * One validator of a {@link LiveNetwork} as seen from outside: its home directory, ports and
@@ -125,22 +126,23 @@ public record LiveMember(
 
   /** Returns the host and port of each peer of the running node. Only its admin port has them. */
   public List<String> peerAddresses() {
-    return adminClient().get("/v1/admin/peers").findValuesAsText("address");
+    return adminClient().get("/v1/admin/peers").findValuesAsString("address");
   }
 
   public NodeHttpClient adminClient() {
-    return NodeHttpClient.forAdminPort(adminPort(), readAdminFile().path("token").asText());
+    return NodeHttpClient.forAdminPort(adminPort(), readAdminFile().path("token").asString(""));
   }
 
   /** Returns the admin port that the running node has chosen. */
   public int adminPort() {
-    return readAdminFile().path("port").asInt();
+    return readAdminFile().path("port").asInt(0);
   }
 
   /** Reads the file in which the running node publishes its admin port and token. */
   JsonNode readAdminFile() {
     try {
-      return new JsonMapper().readTree(home.resolve("run").resolve("admin.json").toFile());
+      return JsonMapper.shared()
+          .readTree(Files.readString(home.resolve("run").resolve("admin.json")));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the admin port of " + name, e);
     }

@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,6 +15,7 @@ import org.alphadelta.app.Main;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.core.ShellWord;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
 
 /** Runs operator commands in this process, with the same environment as the nodes. */
 public final class OperatorCommands {

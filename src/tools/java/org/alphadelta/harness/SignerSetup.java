@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.alphadelta.node.config.ConfigKeys;
 import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.node.config.RemoteSignerKeys;
 import org.alphadelta.storage.disk.HomeLayout;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Connects nodes to a remote signer with the same commands as an operator.
@@ -64,12 +64,12 @@ public record SignerSetup(Path directory, Function<List<String>, JsonNode> adn) 
         List.of(
             RemoteSignerKeys.LINK_KEY.key()
                 + " = \""
-                + run("status").path("link_key").asText()
+                + run("status").path("link_key").asString("")
                 + "\"",
             RemoteSignerKeys.HOST.key() + " = \"" + host + "\"",
             RemoteSignerKeys.PORT.key() + " = " + port),
         StandardOpenOption.APPEND);
     JsonNode keys = adn.apply(List.of("keys", "list", "--home", node.toString()));
-    return keys.at("/keys/0/key").asText() + "@" + host + ":" + port;
+    return keys.at("/keys/0/key").asString("") + "@" + host + ":" + port;
   }
 }

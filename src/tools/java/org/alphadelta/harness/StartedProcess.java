@@ -1,7 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.operator.client.FolderId;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A process that was started for a test network, as recorded in {@code processes.json}. The record
@@ -56,7 +56,7 @@ public record StartedProcess(
     if (!Files.exists(file)) {
       return List.of();
     }
-    JsonNode json = new JsonMapper().readTree(file.toFile());
+    JsonNode json = JsonMapper.shared().readTree(Files.readString(file));
     if (!json.has("folder")) {
       return List.of();
     }

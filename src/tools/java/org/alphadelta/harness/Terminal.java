@@ -1,6 +1,5 @@
 package org.alphadelta.harness;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import com.google.common.io.CharStreams;
 import java.io.File;
@@ -32,6 +31,7 @@ import org.alphadelta.core.ShellWord;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.disk.HomeLayout;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Types the commands of a test network's operators, and appends each to a shell script. An adn

@@ -1,6 +1,5 @@
 package org.alphadelta.testnet;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.StartedProcess;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The clustered validator of {@code adn testnet up --cluster}. Each of its three hosts has a
@@ -71,7 +71,7 @@ record LocalCluster(String validator) {
     for (String other : earlier.subList(1, earlier.size())) {
       terminal.adn(
           "cluster add %s --home %s --listen %s --peer %s",
-          machine, run.home(other), listen, added.path("peer").asText());
+          machine, run.home(other), listen, added.path("peer").asString(""));
     }
   }
 

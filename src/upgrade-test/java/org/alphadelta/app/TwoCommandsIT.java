@@ -3,7 +3,6 @@ package org.alphadelta.app;
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests {@code adn upgrade propose}, {@code adn proposal vote} and their review on whole nodes. */
 @Simulated
@@ -38,7 +38,7 @@ class TwoCommandsIT {
     LiveMember careless = network.members().getFirst();
     LiveMember careful = network.members().getLast();
     String propose = "upgrade propose --activation-height 200000 --transfer-fee %s";
-    String mistyped = json(careless, propose + " --yes --wait", 200).path("proposal_id").asText();
+    String mistyped = json(careless, propose + " --yes --wait", 200).path("proposal_id").asString();
     network.members().forEach(one -> json(one, "proposal vote %s yes --yes --wait", mistyped));
     await(
         "the readiness",
@@ -53,7 +53,7 @@ class TwoCommandsIT {
     JsonNode submitted = json(careful, "proposal submit %s --yes --wait", draft);
     assertWins(mistyped, submitted);
 
-    String corrected = submitted.path("proposal_id").asText();
+    String corrected = submitted.path("proposal_id").asString();
     assertThat(type(careful, "proposal vote %s yes --yes --wait", corrected).err())
         .contains(mistyped.substring(0, 8));
     json(careless, "proposal vote %s yes --yes --wait", corrected);
@@ -73,7 +73,7 @@ class TwoCommandsIT {
     LiveMember proposer = network.members().getFirst();
     LiveMember other = network.members().getLast();
     String propose = "upgrade propose --activation-height 200000";
-    String id = json(proposer, propose + " --yes --wait").path("proposal_id").asText();
+    String id = json(proposer, propose + " --yes --wait").path("proposal_id").asString();
     await("the proposal", () -> other.ask("/v1/proposals/" + id).isPresent());
 
     assertRefusedAtOnce(type(proposer, propose), "open-proposal");
@@ -108,7 +108,7 @@ class TwoCommandsIT {
   @Test
   void aForcedYesAndAWithdrawalNeedNoGenesisFile() throws IOException {
     LiveMember node = start(1).members().getFirst();
-    String id = json(node, "upgrade propose --yes --wait").path("proposal_id").asText();
+    String id = json(node, "upgrade propose --yes --wait").path("proposal_id").asString();
     Path genesis;
     try (Stream<Path> pairs = Files.list(new HomeLayout(node.home()).chains())) {
       genesis = pairs.filter(Files::isDirectory).findFirst().orElseThrow().resolve("genesis.pair");
@@ -138,9 +138,10 @@ class TwoCommandsIT {
           .isEqualTo(ExitCode.USAGE);
 
       JsonNode proposed = json(node, propose + " --inherit-accounts");
-      Adn.Outcome asked = type(node, "proposal vote %s yes", proposed.path("proposal_id").asText());
+      Adn.Outcome asked =
+          type(node, "proposal vote %s yes", proposed.path("proposal_id").asString());
 
-      assertThat(proposed.at("/changes/differences/0").asText()).isEqualTo("network");
+      assertThat(proposed.at("/changes/differences/0").asString()).isEqualTo("network");
       assertThat(asked.exitCode()).isEqualTo(ExitCode.NOT_CONFIRMED);
       assertThat(asked.err())
           .contains(
@@ -164,14 +165,16 @@ class TwoCommandsIT {
     String id =
         json(voter, "upgrade propose --yes --wait --accounts %s --activate-at %s", accounts, date)
             .path("proposal_id")
-            .asText();
+            .asString();
 
     Path proposed = directory.resolve("proposed");
     JsonNode shown = json(voter, "proposal show %s --out %s", id, proposed);
     assertThat(shown.path("readiness_required").asBoolean()).isTrue();
     assertThat(shown.path("activation_height").asLong()).isBetween(172_800L, 172_830L);
     assertThat(shown.at("/changes/new/alpha/supply").asLong()).isEqualTo(7);
-    assertThat(proposed.resolve("pins.json")).content().contains(shown.path("alpha_hash").asText());
+    assertThat(proposed.resolve("pins.json"))
+        .content()
+        .contains(shown.path("alpha_hash").asString());
     assertThat(type(voter, "proposal list").out()).contains(date.toString().substring(0, 10));
 
     network.kill(network.members().getLast());
@@ -205,7 +208,7 @@ class TwoCommandsIT {
     long activation = SHORT_VOTE.activationHeight(node.newestHeight());
     return json(node, "upgrade propose --yes --wait --activation-height %s", activation)
         .path("proposal_id")
-        .asText();
+        .asString();
   }
 
   private LiveNetwork start(int validators) throws IOException {
@@ -229,7 +232,7 @@ class TwoCommandsIT {
   }
 
   private static void assertWins(String rival, JsonNode review) {
-    assertThat(review.at("/rivals/0/proposal_id").asText()).isEqualTo(rival);
+    assertThat(review.at("/rivals/0/proposal_id").asString()).isEqualTo(rival);
     assertThat(review.at("/rivals/0/would_win").asBoolean()).isTrue();
   }
 

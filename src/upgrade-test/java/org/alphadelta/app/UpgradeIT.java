@@ -2,7 +2,6 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.alphadelta.storage.genesis.CertificateStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Takes a network's only validator through an upgrade. */
 class UpgradeIT {
@@ -46,9 +46,9 @@ class UpgradeIT {
       sole.start();
       JsonNode proposal = sole.approve();
       long height = proposal.path("activation_height").asLong();
-      String id = proposal.path("proposal_id").asText();
+      String id = proposal.path("proposal_id").asString();
       Path params =
-          sole.home().resolve("params").resolve(proposal.path("alpha_params_hash").asText());
+          sole.home().resolve("params").resolve(proposal.path("alpha_params_hash").asString());
 
       sole.until("/v1/upgrades", a -> step(a.body()).equals("preflighted"));
 
@@ -137,7 +137,7 @@ class UpgradeIT {
     assertThat(
             SoleValidator.command("journal", "verify", "--home", sole.home().toString())
                 .path("verdict")
-                .asText())
+                .asString())
         .isEqualTo("ok");
     assertThat(store.readAll()).hasSize(2);
   }
@@ -162,11 +162,11 @@ class UpgradeIT {
     assertThat(sole.until("/readyz?verbose", a -> a.body().toString().contains(missing)).status())
         .isEqualTo(503);
     assertThat(sole.metrics()).contains("adn_upgrade_blocked 1.0");
-    sole.until("/v1/node/status", a -> a.body().path("phase").asText().equals("blocked"));
+    sole.until("/v1/node/status", a -> a.body().path("phase").asString().equals("blocked"));
   }
 
   private static void oldChainsStayReadable(SoleValidator sole, String id, long height) {
-    assertThat(sole.get("/v1/proposals/" + id + "?generation=0").body().path("status").asText())
+    assertThat(sole.get("/v1/proposals/" + id + "?generation=0").body().path("status").asString())
         .isEqualTo("approved");
     assertThat(sole.get("/network/alpha/block/" + height + "?generation=0").body().toString())
         .contains(id);
@@ -175,7 +175,7 @@ class UpgradeIT {
       JsonNode shown =
           SoleValidator.command(
               Typed.words("proposal " + view + " %s --home %s", id.substring(0, 8), sole.home()));
-      assertThat(shown.path("proposal_id").asText()).as(view).isEqualTo(id);
+      assertThat(shown.path("proposal_id").asString()).as(view).isEqualTo(id);
     }
   }
 
@@ -199,8 +199,8 @@ class UpgradeIT {
       assertThat(SecondVerifier.second(home)).isEqualTo(ours);
       List<String> activations =
           steps.findParents("manifest").stream()
-              .filter(step -> step.path("manifest").asText().equals("succession.activated.1"))
-              .map(step -> step.path("payload").asText())
+              .filter(step -> step.path("manifest").asString().equals("succession.activated.1"))
+              .map(step -> step.path("payload").asString())
               .toList();
       assertThat(activations).hasSize(1);
       assertThat(SecondVerifier.unprotectedBytes(activations.get(0))).isEmpty();
@@ -208,6 +208,6 @@ class UpgradeIT {
   }
 
   private static String step(JsonNode json) {
-    return json.path("upgrades").path(0).path("step").asText();
+    return json.path("upgrades").path(0).path("step").asString();
   }
 }

@@ -2,7 +2,6 @@ package org.alphadelta.cli.debug;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.alphadelta.operator.client.NodeHttpClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code adn debug log-level}: controls the log of a running node on this machine. */
 @Command(

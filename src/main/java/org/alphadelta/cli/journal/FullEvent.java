@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.alphadelta.journal.inspect.read.RecordJson;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.operator.forensics.Journal;
+import tools.jackson.databind.node.ObjectNode;
 
 /** All that one event holds, as text and as JSON, and whether its hash is right. */
 record FullEvent(List<String> lines, ObjectNode json, boolean isLinked) {

@@ -1,6 +1,5 @@
 package org.alphadelta.cli.journal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,6 +22,7 @@ import org.alphadelta.node.runtime.Journaled;
 import org.alphadelta.operator.forensics.Journal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code adn journal replay}: rebuilds the state of each event-sourced actor at a given event or

@@ -2,7 +2,6 @@ package org.alphadelta.cli.node;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -45,6 +44,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code adn verify proof}: verifies a saved Merkle proof of a chain's state offline. Exits with
@@ -270,6 +270,6 @@ public final class ProofCommand extends AdnCommand {
     return json.isObject()
         ? json.properties().stream()
             .flatMap(f -> flattenJson(path + "." + f.getKey(), f.getValue()))
-        : Stream.of(path + " " + json.asText());
+        : Stream.of(path + " " + json.asString("null"));
   }
 }

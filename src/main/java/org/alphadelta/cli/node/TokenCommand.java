@@ -1,6 +1,5 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Joiner;
 import java.io.IOException;
 import java.time.Instant;
@@ -35,6 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code adn token}: manages the named tokens of a node's admin port. */
 @Command(

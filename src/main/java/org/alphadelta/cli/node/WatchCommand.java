@@ -1,7 +1,5 @@
 package org.alphadelta.cli.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +20,8 @@ import org.alphadelta.operator.client.NodeHttpClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code adn watch}: prints the events of {@code /v1/events}, one on each line. */
 @Command(
@@ -112,9 +112,13 @@ public final class WatchCommand extends AdnCommand {
       return printLine(data.objectNode().put("topic", message.type()).setAll(data).toString());
     }
     JsonNode millis = data.path(data.has("occurred_millis") ? "occurred_millis" : "time_millis");
-    String time = millis.isNumber() ? Timeline.formatTime(millis.asLong()) : "";
+    String time = millis.isNumber() ? Timeline.formatTime(millis.asLong(0)) : "";
     return printLine(
         String.format(
-            Locale.ROOT, "%-24s  %-11s  %s", time, message.type(), data.path("sentence").asText()));
+            Locale.ROOT,
+            "%-24s  %-11s  %s",
+            time,
+            message.type(),
+            data.path("sentence").asString("")));
   }
 }

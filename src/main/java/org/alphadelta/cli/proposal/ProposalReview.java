@@ -1,7 +1,5 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +25,8 @@ import org.alphadelta.operator.proposal.SourcePair;
 import org.alphadelta.operator.proposal.UpgradeDraft;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.governance.Rationale;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tells a voter what a proposal changes, and what follows from that. Whether it drops the balances

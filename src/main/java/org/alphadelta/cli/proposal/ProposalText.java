@@ -1,6 +1,5 @@
 package org.alphadelta.cli.proposal;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +31,7 @@ import org.alphadelta.operator.proposal.ProposalSource;
 import org.alphadelta.protocol.governance.Approval;
 import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Formats proposals, votes and tallies as text. */
 public final class ProposalText {
@@ -103,7 +103,7 @@ public final class ProposalText {
     ObjectNode json = (ObjectNode) Json.toTree(proposal);
     for (String deadline : List.of("voting_ends_height", "activation_height")) {
       if (json.has(deadline)) {
-        json.put(deadline, forecast.format(json.path(deadline).asLong()));
+        json.put(deadline, forecast.format(json.path(deadline).asLong(0)));
       }
     }
     return new Table()

@@ -2,7 +2,6 @@ package org.alphadelta.cli.proposal;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -64,6 +63,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
 
 /** {@code adn proposal vote}: votes on an upgrade or a validator change. */
 @Command(
@@ -295,8 +295,8 @@ final class ProposalVote extends ProposalRequest {
       String path =
           "/v1/journal/events?type=vote-cast,yes-dismissed&limit=1&fields=true&subject=" + id;
       JsonNode last = publicClient().get(path).at("/events/0/fields");
-      return last.path("ballot").asText().equals(Ballot.YES.label())
-          && own.equals(Optional.of(last.path("voter").asText()));
+      return last.path("ballot").asString("").equals(Ballot.YES.label())
+          && own.equals(Optional.of(last.path("voter").asString("")));
     } catch (OperatorError | ConfigException unread) {
       return false;
     }

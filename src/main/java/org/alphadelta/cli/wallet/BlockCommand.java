@@ -153,7 +153,7 @@ public final class BlockCommand extends CommandGroup {
               Quantities.formatCredits(transfer.amount()),
               transaction.sender(),
               transfer.recipient())
-          : Json.toTree(transaction.payload()).path("type").asText()
+          : Json.toTree(transaction.payload()).path("type").asString("")
               + " by "
               + transaction.sender();
     }

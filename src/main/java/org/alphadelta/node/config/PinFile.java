@@ -1,12 +1,5 @@
 package org.alphadelta.node.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +20,12 @@ import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.text.UserText;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.ledger.BlockPin;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads and writes the pin file. It lists the governors, which are the validators that a joining
@@ -44,10 +43,7 @@ public final class PinFile {
   private static final Set<String> BLOCK_FIELDS = Set.of("height", "hash", "history", "split");
   private static final int MAX_BYTES = 1 << 20;
   private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
+      JsonMapper.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
   private final Path file;
   private final List<ConfigProblem> problems = new ArrayList<>();
@@ -107,7 +103,7 @@ public final class PinFile {
         return Optional.of(root);
       }
       addProblem("file", root.isMissingNode() ? "nothing" : "no JSON object", "a JSON object");
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       addProblem(
           "line " + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()),
           "malformed JSON (" + e.getOriginalMessage() + ")",
@@ -122,7 +118,7 @@ public final class PinFile {
 
   private Optional<Pins> parsePins(JsonNode root) {
     addUnknownFieldProblems("", root, FIELDS);
-    Optional<NetworkId> network = NetworkId.ofLabel(root.path("network").asText(""));
+    Optional<NetworkId> network = NetworkId.ofLabel(root.path("network").asString(""));
     if (network.isEmpty()) {
       addProblem("network", describeField(root, "network"), NetworkId.labels());
     }
@@ -163,8 +159,8 @@ public final class PinFile {
 
   private void addUnknownFieldProblems(String prefix, JsonNode object, Set<String> known) {
     object
-        .fieldNames()
-        .forEachRemaining(
+        .propertyNames()
+        .forEach(
             name -> {
               if (!known.contains(name)) {
                 addProblem(
@@ -209,7 +205,7 @@ public final class PinFile {
 
   private Optional<Hash> parseHash(String prefix, JsonNode json, String field) {
     try {
-      return Optional.of(Hash.ofHex(json.path(field).asText("")));
+      return Optional.of(Hash.ofHex(json.path(field).asString("")));
     } catch (IllegalArgumentException e) {
       addProblem(prefix + field, describeField(json, field), "a hash of 64 hexadecimal digits");
       return Optional.empty();
@@ -229,14 +225,14 @@ public final class PinFile {
     for (int i = 0; i < list.size() && network.isPresent(); i++) {
       String name = "governors[" + i + "]";
       try {
-        PublicKey key = Address.parse(network.get(), list.get(i).asText("")).key();
+        PublicKey key = Address.parse(network.get(), list.get(i).asString("")).key();
         if (!Ed25519.isValid(key)) {
           addProblem(name, "an address that is not a valid Ed25519 key", "a governor's address");
         } else if (!keys.add(key)) {
           addProblem(name, "the address of an earlier entry", "each governor once");
         }
       } catch (IllegalArgumentException e) {
-        addProblem(name, "'" + list.get(i).asText("") + "'", "a " + network.get() + " address");
+        addProblem(name, "'" + list.get(i).asString("") + "'", "a " + network.get() + " address");
       }
     }
     return keys;

@@ -2,8 +2,6 @@ package org.alphadelta.node.ipfs;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.base.Ascii;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -15,6 +13,8 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Cid;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores blocks on an IPFS node through Kubo's RPC API
@@ -121,10 +121,12 @@ public final class KuboClient {
 
   private static Optional<String> findJsonField(BoundedHttp.Response response, String name) {
     try {
-      return Optional.ofNullable(
-              new JsonMapper().readTree(response.body().utf8()).path(name).textValue())
+      return JsonMapper.shared()
+          .readTree(response.body().utf8())
+          .path(name)
+          .stringValueOpt()
           .map(text -> Ascii.truncate(text, MAX_QUOTED_CHARACTERS, "..."));
-    } catch (JsonProcessingException notJson) {
+    } catch (JacksonException notJson) {
       return Optional.empty();
     }
   }

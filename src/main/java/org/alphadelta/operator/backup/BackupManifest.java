@@ -2,7 +2,6 @@ package org.alphadelta.operator.backup;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The file {@code manifest.json}, which describes a backup. It is written last.

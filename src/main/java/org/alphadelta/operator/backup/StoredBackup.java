@@ -1,6 +1,5 @@
 package org.alphadelta.operator.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.io.MoreFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,6 +34,7 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Room;
 import org.alphadelta.storage.disk.StoreDamage;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The directory of a backup. It holds a {@link BackupManifest}, the {@code SHA256SUMS} and, in the
@@ -101,11 +101,11 @@ public final class StoredBackup {
         throw invalidBackupError(directory, BackupManifest.NAME + " does not match its hash");
       }
       JsonNode json = Json.parse(content.utf8());
-      int format = json.path("format").asInt();
+      int format = json.path("format").asInt(0);
       if (format > 0) {
         FormatFile.requireReadable(directory, format);
       }
-      if (json.path("origin").path("clustered").asBoolean()) {
+      if (json.path("origin").path("clustered").asBoolean(false)) {
         throw FormatFile.databaseClusterError(directory, "it is the backup of such a machine");
       }
       return Json.read(json, BackupManifest.class);

@@ -2,7 +2,6 @@ package org.alphadelta.operator.client;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
@@ -20,6 +19,7 @@ import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.state.StateProof;
 import org.alphadelta.protocol.ledger.tree.StateKey;
+import tools.jackson.databind.JsonNode;
 
 /** Reads one chain of a node. Requests name the generation, so an upgrade cannot redirect them. */
 public record ChainReader(NodeHttpClient node, ChainId id) {
@@ -132,7 +132,7 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   Optional<Bytes> fetchProvenValue(StateKey at, long height, Hash stateRoot) {
     JsonNode entry =
         node.getIfFound(path(at) + "&proof=true" + (height > 0 ? "&height=" + height : ""))
-            .filter(found -> height > 0 || found.path("height").asLong() == 0)
+            .filter(found -> height > 0 || found.path("height").asLong(0) == 0)
             .orElseThrow(() -> missingDataError("the state at height " + height));
     StateProof proof =
         ProvenEntry.decodeCanonicalField(entry.path("proof"), StateProof.CODEC, node);

@@ -1,6 +1,5 @@
 package org.alphadelta.operator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +32,7 @@ import org.alphadelta.node.api.json.RequestApi.AcceptedJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
 import org.alphadelta.node.api.routes.LeftBehind;
 import org.alphadelta.node.runtime.CommandResult;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An HTTP client for the public port or the admin port of one node.

@@ -2,7 +2,6 @@ package org.alphadelta.operator.client;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +26,7 @@ import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.state.StateProof;
 import org.alphadelta.protocol.ledger.tree.StateKey;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An entry of the chain state from an untrusted node, verified by a {@link LightClient}. Only the
@@ -226,7 +226,7 @@ public record ProvenEntry(
 
   private static <T extends Canonical> T decodeHex(JsonNode hex, Codec<T> codec, Object source) {
     try {
-      return codec.decode(Bytes.ofHex(hex.asText(""))).orThrow();
+      return codec.decode(Bytes.ofHex(hex.asString(""))).orThrow();
     } catch (IllegalArgumentException e) {
       throw OperatorError.no(
           lenientFormat(

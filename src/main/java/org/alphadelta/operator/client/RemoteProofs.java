@@ -1,6 +1,5 @@
 package org.alphadelta.operator.client;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.protocol.ledger.tree.StateKey;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Fetches state proofs from one untrusted node for a {@link LightClient}. The node's validator
@@ -145,7 +145,7 @@ public final class RemoteProofs {
   public boolean isInheritingChainWithoutBlocks(ChainKind kind) {
     boolean awaits =
         client.pair().of(kind).header().inheritsAccounts()
-            && get(kind.label() + "/height/latest").path("height").asLong() == 0;
+            && get(kind.label() + "/height/latest").path("height").asLong(0) == 0;
     if (awaits) {
       LightClient.throwIfRejected(
           client.checkGenesisNotOutdated(client.pair().id().chain(kind)), node);

@@ -1,7 +1,5 @@
 package org.alphadelta.operator.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +13,8 @@ import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.StateSharing;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The calls with which commands look after etcd. Each goes to one member. */
 public final class EtcdAdmin {
@@ -86,13 +86,13 @@ public final class EtcdAdmin {
 
   private long readLargestSize(List<MemberList.Member> members) {
     return members.stream()
-        .mapToLong(one -> readStatus(urlOf(one)).path("dbSize").asLong())
+        .mapToLong(one -> readStatus(urlOf(one)).path("dbSize").asLong(0))
         .max()
         .orElse(0);
   }
 
   private void compact(MemberList.Member through) {
-    String revision = read(urlOf(through)).at("/header/revision").asText();
+    String revision = read(urlOf(through)).at("/header/revision").asString("");
     try {
       change(
           through,
@@ -110,13 +110,13 @@ public final class EtcdAdmin {
     JsonNode raised =
         client.call(urlOf(through), "/v3/maintenance/alarm", EtcdClient.request(), CHANGE_TIMEOUT);
     for (JsonNode alarm : raised.path("alarms")) {
-      if (alarm.path("alarm").asText().equals("NOSPACE")) {
+      if (alarm.path("alarm").asString("").equals("NOSPACE")) {
         change(
             through,
             "maintenance/alarm",
             EtcdClient.request()
                 .put("action", "DEACTIVATE")
-                .put("memberID", alarm.path("memberID").asText())
+                .put("memberID", alarm.path("memberID").asString(""))
                 .put("alarm", "NOSPACE"));
       }
     }
@@ -126,7 +126,7 @@ public final class EtcdAdmin {
   private boolean works(MemberList.Member member) {
     try {
       return !member.clientUrls().isEmpty()
-          && read(urlOf(member)).at("/header/member_id").asText().equals(member.id());
+          && read(urlOf(member)).at("/header/member_id").asString("").equals(member.id());
     } catch (Register.Unavailable silent) {
       return false;
     }
@@ -152,8 +152,8 @@ public final class EtcdAdmin {
       return member.clientUrls().stream()
           .findFirst()
           .map(url -> readStatus(URI.create(url)))
-          .filter(status -> status.at("/header/member_id").asText().equals(member.id()))
-          .map(status -> status.path("raftAppliedIndex").asLong());
+          .filter(status -> status.at("/header/member_id").asString("").equals(member.id()))
+          .map(status -> status.path("raftAppliedIndex").asLong(0));
     } catch (Register.Unavailable silent) {
       return Optional.empty();
     }

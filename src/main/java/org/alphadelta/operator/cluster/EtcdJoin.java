@@ -2,7 +2,6 @@ package org.alphadelta.operator.cluster;
 
 import static org.alphadelta.operator.cluster.EtcdAdmin.nameOf;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.etcd.MemberList.Member;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.StateSharing;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives a host a member of the signers' etcd, in place of a lost one if there are three. The member

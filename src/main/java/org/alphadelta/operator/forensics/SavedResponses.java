@@ -2,7 +2,6 @@ package org.alphadelta.operator.forensics;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Streams;
 import java.io.IOException;
@@ -37,6 +36,7 @@ import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.protocol.ledger.proof.ForkProof;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A file with a node's JSON responses: one state entry with its proof, the block at its height, the
@@ -159,13 +159,13 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
   private Optional<JsonNode> findEntryBlock(JsonNode entry, ChainKind kind) {
     Optional<JsonNode> block =
         blocks(kind)
-            .filter(one -> decodeHeader(one).height() == entry.path("height").asLong())
+            .filter(one -> decodeHeader(one).height() == entry.path("height").asLong(0))
             .findFirst()
             .or(
                 () ->
                     blocks(kind).max(Comparator.comparingLong(one -> decodeHeader(one).height())));
     String height = Long.toString(block.map(one -> decodeHeader(one).height()).orElse(0L));
-    String stated = entry.path("height").asText(block.isPresent() ? height : "");
+    String stated = entry.path("height").asString(block.isPresent() ? height : "");
     if (!stated.equals(height)) {
       throw invalidFileError(
           block.isEmpty()
@@ -222,10 +222,10 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
   private ChangeProofsJson rebuildCommitteeChangePage(JsonNode response, GenesisPairId pair) {
     List<CommitteeChange> changes = ProvenEntry.decodeCommitteeChanges(response, file);
     if (changes.isEmpty()) {
-      boolean isDelta = response.at("/chain/chain").asText().equals(ChainKind.DELTA.label());
+      boolean isDelta = response.at("/chain/chain").asString("").equals(ChainKind.DELTA.label());
       return ChangeProofsJson.of(
           pair.chain(isDelta ? ChainKind.DELTA : ChainKind.ALPHA),
-          response.path("from").asInt(),
+          response.path("from").asInt(0),
           changes);
     }
     Header first = changes.getFirst().header();
@@ -288,7 +288,7 @@ public record SavedResponses(Path file, List<JsonNode> responses) {
       throw invalidFileError(
           "the field " + truncate(path.substring(1)) + " is not covered by the proof.");
     } else if (!shown.equals(proven)) {
-      String value = proven.isContainerNode() ? "" : ", which has " + truncate(proven.toString());
+      String value = proven.isContainer() ? "" : ", which has " + truncate(proven.toString());
       throw invalidFileError(
           "the field " + path.substring(1) + " differs from the canonical proof" + value + ".");
     }

@@ -3,7 +3,6 @@ package org.alphadelta.operator.recovery;
 import static com.google.common.base.Strings.lenientFormat;
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,6 +45,7 @@ import org.alphadelta.protocol.ledger.BlockExecutor;
 import org.alphadelta.protocol.ledger.OwnSignatures;
 import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.storage.signing.Recovery;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks untrusted nodes how far the chains are, and verifies each answer from the pin file. A node

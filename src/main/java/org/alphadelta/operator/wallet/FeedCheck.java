@@ -2,7 +2,6 @@ package org.alphadelta.operator.wallet;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +47,7 @@ import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.state.StateProof;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads a feed from an untrusted node once: up to the node's newest proven blocks, or through the

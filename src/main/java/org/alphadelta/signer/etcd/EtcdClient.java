@@ -3,9 +3,6 @@ package org.alphadelta.signer.etcd;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Streams;
@@ -26,6 +23,10 @@ import org.alphadelta.core.Printable;
 import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.signer.etcd.Register.Unavailable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls one member at a time, through the JSON form of the API of etcd 3.4 or newer. Thread-safe.
@@ -62,7 +63,7 @@ public final class EtcdClient {
     String answer = fetch(endpoint, path, Optional.of(body), timeout);
     try {
       return JSON.readTree(answer);
-    } catch (IOException malformed) {
+    } catch (JacksonException malformed) {
       throw describeFailure(endpoint, malformed);
     }
   }
@@ -81,7 +82,7 @@ public final class EtcdClient {
                         readText(member.path("name")),
                         readUrls(member.path("clientURLs")),
                         readUrls(member.path("peerURLs")),
-                        member.path("isLearner").asBoolean()))
+                        member.path("isLearner").asBoolean(false)))
             .sorted(
                 Comparator.comparing(MemberList.Member::name).thenComparing(MemberList.Member::id))
             .toList());
@@ -92,7 +93,7 @@ public final class EtcdClient {
   }
 
   private static String readText(JsonNode node) {
-    return shorten(node.asText());
+    return shorten(node.asString(""));
   }
 
   private static String shorten(String text) {

@@ -2,11 +2,7 @@ package org.alphadelta.signer.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Throwables;
-import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +23,9 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.protocol.wire.Admission;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A {@link Register} in etcd.
@@ -201,10 +200,10 @@ public final class EtcdRegister implements Register {
       JsonNode header = answer.required("header");
       term =
           new Term(
-              header.required("cluster_id").asText(),
-              header.required("member_id").asText(),
-              header.required("raft_term").asText());
-    } catch (IOException | RuntimeException malformed) {
+              header.required("cluster_id").asString(""),
+              header.required("member_id").asString(""),
+              header.required("raft_term").asString(""));
+    } catch (RuntimeException malformed) {
       throw EtcdClient.describeFailure(endpoint, malformed);
     }
     Listed known = lists.get(endpoint);
@@ -216,7 +215,7 @@ public final class EtcdRegister implements Register {
         throw new Unavailable(endpoint + " belongs to another etcd", Unavailable.Kind.FOREIGN);
       }
     }
-    return new Answer(endpoint, answer.path("succeeded").asBoolean(), values);
+    return new Answer(endpoint, answer.path("succeeded").asBoolean(false), values);
   }
 
   /** Calls then begin at the leader, which saves them a hop and any slow follower. */

@@ -1,7 +1,5 @@
 package org.alphadelta.signer.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +17,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.alphadelta.core.MonotonicClock;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Finds out which members of etcd work, by giving each a read that needs a quorum. A learner and a
@@ -135,8 +135,8 @@ final class Inspector {
     long millis = clock.millis() - began;
     return new Probe(
         endpoint,
-        answer.at("/header/member_id").asText(),
-        status.path("leader").asText(),
+        answer.at("/header/member_id").asString(""),
+        status.path("leader").asString(""),
         client.listMembers(endpoint, limit),
         millis);
   }

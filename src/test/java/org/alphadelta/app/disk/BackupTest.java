@@ -153,7 +153,7 @@ class BackupTest extends BackupScene {
     backUp();
     assertThat(restore(backup, fresh).exitsWith(0).out()).contains("adn start");
     assertThat(SigningHold.of(new HomeLayout(fresh)).reason()).isEmpty();
-    assertThat(cli.type("signer status --home %s -o json", fresh).json().path("owner").asText())
+    assertThat(cli.type("signer status --home %s -o json", fresh).json().path("owner").asString())
         .isEqualTo("signer");
     recover(fresh).exitsWith(0);
     assertThat(states(fresh)).isEqualTo(states(old));

@@ -50,7 +50,7 @@ class DamagedBlocksIT {
       SoleValidator.Answer refused = sole.get("/network/alpha/block/5");
 
       assertThat(refused.status()).isEqualTo(500);
-      assertThat(refused.body().path("code").asText()).isEqualTo("store-damaged");
+      assertThat(refused.body().path("code").asString()).isEqualTo("store-damaged");
       assertThat(node.awaitEnd()).isEqualTo(ExitCode.SAFETY_STOP);
       assertThat(node.log().lines().filter(line -> line.contains("safety stop")))
           .singleElement()

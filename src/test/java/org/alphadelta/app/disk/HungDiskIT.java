@@ -2,7 +2,6 @@ package org.alphadelta.app.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.alphadelta.NotInMainnetBuild;
@@ -11,6 +10,7 @@ import org.alphadelta.app.SoleValidator;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Simulated
 @NotInMainnetBuild
@@ -30,8 +30,8 @@ class HungDiskIT {
       node.simulated().setSyncsHanging(true);
       Thread.sleep(Duration.ofSeconds(55));
       JsonNode conditions = sole.get(node, "/v1/node/conditions").body();
-      assertThat(conditions.at("/conditions/0/code").asText()).isEqualTo("node-stuck");
-      assertThat(conditions.at("/conditions/0/sentence").asText()).contains("the disk of");
+      assertThat(conditions.at("/conditions/0/code").asString()).isEqualTo("node-stuck");
+      assertThat(conditions.at("/conditions/0/sentence").asString()).contains("the disk of");
       assertThat(sole.get(node, "/livez").status()).isEqualTo(200);
       Thread.sleep(Duration.ofSeconds(10));
       assertThat(sole.get(node, "/livez").status()).isEqualTo(503);

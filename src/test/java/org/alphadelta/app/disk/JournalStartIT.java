@@ -139,7 +139,7 @@ class JournalStartIT {
 
       SoleValidator.Answer answer = network.get(events);
       assertThat(answer.status()).isEqualTo(500);
-      assertThat(answer.body().path("code").asText()).isEqualTo("journal-damaged");
+      assertThat(answer.body().path("code").asString()).isEqualTo("journal-damaged");
       assertThat(Adn.run("journal", "verify", "--home", home.toString()).exitCode()).isEqualTo(3);
     }
   }

@@ -170,7 +170,7 @@ class LostDiskIT {
     return member
         .ask("/v1/node/conditions")
         .orElseThrow()
-        .findValuesAsText("code")
+        .findValuesAsString("code")
         .contains(ConditionCode.CHAIN_STALLED.label());
   }
 

@@ -230,7 +230,7 @@ class RepeatedBackupTest extends BackupScene {
     sole.stop();
     Files.writeString(home.config(), "\nadn.ledger.keep-blocks = 8\n", StandardOpenOption.APPEND);
     sole.start();
-    sole.until(status, answer -> answer.body().path("status").asText().equals("pruned"));
+    sole.until(status, answer -> answer.body().path("status").asString().equals("pruned"));
     Path pruned = directory.resolve("pruned");
     cli.type("backup create %s --home %s", pruned, old).exitsWith(0);
     assertThat(FileCheck.checkRunningHome(home)).isEmpty();
@@ -243,7 +243,7 @@ class RepeatedBackupTest extends BackupScene {
     restore(pruned, old).exitsWith(0);
     recover(old).exitsWith(0);
     sole.start();
-    assertThat(sole.get(status).body().path("status").asText()).isEqualTo("pruned");
+    assertThat(sole.get(status).body().path("status").asString()).isEqualTo("pruned");
     assertThat(sole.get("/network/alpha/transaction/" + "0".repeat(64)).status()).isEqualTo(404);
   }
 

@@ -72,7 +72,7 @@ class ChangedKeyOrdersIT {
     LiveMember node = network.members().getLast();
     pay(node, "--idempotency-key rent").orThrow();
     Rotations.rotate(node.home());
-    String key = node.adminClient().get("/v1/admin/status").at("/validator/key").asText();
+    String key = node.adminClient().get("/v1/admin/status").at("/validator/key").asString();
     Map<String, Object> funds = AdminOrders.next("alpha", key, 9_000);
     funds.put("from", node.address());
     place(node, funds);
@@ -118,7 +118,7 @@ class ChangedKeyOrdersIT {
                 "proposal replace-key %s %s --home %s",
                 old.address(), application, governors.getFirst().home())
             .at("/change/change_id")
-            .asText();
+            .asString();
     await(
         "the proposal",
         () ->

@@ -10,7 +10,6 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Terminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The machines of one validator take orders at the same time, and so take each other's numbers. */
 @Simulated
@@ -79,8 +79,9 @@ class ClusterOrdersIT {
     network.start(first);
     await("the lookup", () -> lookUp(first, "alpha", kept).has("successor"));
     JsonNode replaced = lookUp(first, "alpha", kept);
-    assertThat(replaced.at("/dropped/scope").asText()).isEqualTo("this-node");
-    assertThat(lookUp(first, "alpha", replaced.path("successor").asText()).path("status").asText())
+    assertThat(replaced.at("/dropped/scope").asString()).isEqualTo("this-node");
+    assertThat(
+            lookUp(first, "alpha", replaced.path("successor").asString()).path("status").asString())
         .isEqualTo("included");
     assertThat(lookUp(first, "alpha", exact).has("successor")).isFalse();
     assertThat(
@@ -110,7 +111,7 @@ class ClusterOrdersIT {
     network.start(first);
 
     await("the drop", () -> lookUp(first, "alpha", id).has("dropped"));
-    assertThat(lookUp(first, "alpha", id).at("/dropped/reason").asText())
+    assertThat(lookUp(first, "alpha", id).at("/dropped/reason").asString())
         .isEqualTo("insufficient-balance");
     assertThat(received(second, "alpha")).isEqualTo(most + 1);
   }

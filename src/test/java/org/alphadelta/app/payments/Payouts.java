@@ -2,8 +2,6 @@ package org.alphadelta.app.payments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.time.Duration;
 import java.util.Map;
 import org.alphadelta.core.OperatorError;
@@ -12,6 +10,8 @@ import org.alphadelta.harness.AdminOrders;
 import org.alphadelta.harness.LiveMember;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.protocol.governance.Actors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Orders that a caller sends once each, and never repeats. */
 final class Payouts {

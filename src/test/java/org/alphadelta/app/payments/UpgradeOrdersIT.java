@@ -143,9 +143,9 @@ class UpgradeOrdersIT {
 
     await("the payer's upgrade", payer::hasUpgraded);
     awaitReceived(payer, "delta", inherits ? 1 : 0);
-    assertThat(lookUp(payer, "delta", id).at("/dropped/reason").asText())
+    assertThat(lookUp(payer, "delta", id).at("/dropped/reason").asString())
         .isEqualTo(inherits ? "signed-again" : "chain-left");
-    assertThat(lookUp(payer, "delta", withHeight).at("/dropped/reason").asText())
+    assertThat(lookUp(payer, "delta", withHeight).at("/dropped/reason").asString())
         .isEqualTo("chain-left");
   }
 
@@ -171,7 +171,7 @@ class UpgradeOrdersIT {
     ProposedUpgrade.adn("upgrade", "follow", "--yes", "--home", payer.home());
 
     awaitReceived(others.getFirst(), "alpha", 1);
-    assertThat(lookUp(payer, "alpha", id).path("status").asText()).isEqualTo("after-split");
+    assertThat(lookUp(payer, "alpha", id).path("status").asString()).isEqualTo("after-split");
     assertThat(lookUp(payer, "alpha", id).has("successor")).isTrue();
   }
 

@@ -4,8 +4,6 @@ import static org.alphadelta.app.Mainnet.MEMO_BYTES;
 import static org.alphadelta.core.condition.ConditionCode.RULES_UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A mainnet of four validators changes a fee and then a rule, under load. The second release has
@@ -85,7 +85,7 @@ class NewRulesIT {
   /** Proposes a change, and lets three governors vote Yes. Returns its id. */
   private String approve(Release release, String proposal) throws IOException {
     String out = release.run(typed(proposal + " -o json", v1, ""));
-    String id = new JsonMapper().readTree(out).at("/change/change_id").asText();
+    String id = new JsonMapper().readTree(out).at("/change/change_id").asString();
     for (LiveMember voter : validators.subList(0, 3)) {
       mainnet.await(
           voter, "the proposal", () -> voter.ask("/v1/validators/changes/" + id).isPresent());
@@ -104,7 +104,7 @@ class NewRulesIT {
     }
     mainnet.await(v1, "three confirmations", () -> change(id).path("confirmed").size() == 3);
     assertFee(5 + MEMO_BYTES);
-    assertThat(change(id).path("status").asText()).isEqualTo("open");
+    assertThat(change(id).path("status").asString()).isEqualTo("open");
     assertThat(change(id).path("notice_ends_height").asLong())
         .isBetween(1L, v1.height(ChainKind.ALPHA));
     assertThat(Mainnet.adn(typed("adn status --home node1", validators.getLast(), id)).out())

@@ -2,8 +2,6 @@ package org.alphadelta.app.release;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -42,6 +40,8 @@ import org.alphadelta.toolbox.ToolboxMain;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
 
 /** Lists the commands, options, settings, routes, JSON fields, metrics and codes of this build. */
 final class PublicSurface {
@@ -150,7 +150,7 @@ final class PublicSurface {
     return Optional.ofNullable(field.getAccessor().getAnnotation(JsonProperty.class))
         .map(JsonProperty::value)
         .filter(name -> !name.isEmpty())
-        .orElse(SnakeCaseStrategy.INSTANCE.translate(field.getName()));
+        .orElse(PropertyNamingStrategies.SNAKE_CASE.nameForField(null, null, field.getName()));
   }
 
   private void addPort(JsonNode openApi) {
@@ -159,15 +159,15 @@ final class PublicSurface {
         String route = method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey();
         add("route", "", route);
         for (JsonNode parameter : method.getValue().path("parameters")) {
-          if (!parameter.path("in").asText().equals("path")) {
-            add("parameter", route, parameter.path("name").asText());
+          if (!parameter.path("in").asString().equals("path")) {
+            add("parameter", route, parameter.path("name").asString());
           }
         }
       }
     }
     for (var type : openApi.at("/components/schemas").properties()) {
       add("type", "", type.getKey());
-      type.getValue().path("enum").forEach(value -> add("value", type.getKey(), value.asText()));
+      type.getValue().path("enum").forEach(value -> add("value", type.getKey(), value.asString()));
       for (var field : type.getValue().path("properties").properties()) {
         add("field", type.getKey(), field.getKey());
       }

@@ -3,8 +3,6 @@ package org.alphadelta.app.release;
 import static com.google.common.base.Strings.lenientFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,6 +34,8 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Opens what every release has left on disk, as {@code .ci/record_release.py} has recorded it. A
@@ -115,7 +115,7 @@ class ReleaseFixturesIT {
   @ParameterizedTest
   @MethodSource("fixtures")
   void commandsThatReadLeaveTheHomeAndItsBackupInTheirFormat(String fixture) throws IOException {
-    String payee = unpack(fixture).path("payee").asText();
+    String payee = unpack(fixture).path("payee").asString();
     Path backup = directory.resolve("way-back");
     HomeTree before = HomeTree.of(home());
 
@@ -193,7 +193,7 @@ class ReleaseFixturesIT {
       JsonNode now = sole.get(then.getKey()).body();
       assertIncludes(then.getKey(), now, then.getValue());
     }
-    String payee = facts.path("payee").asText();
+    String payee = facts.path("payee").asString();
     for (String chain : CHAINS) {
       // The release has used the idempotency key for 20, so that is not paid again.
       for (long amount : List.of(20L, 3L)) {
@@ -232,9 +232,9 @@ class ReleaseFixturesIT {
     String payment =
         lenientFormat(
             "{\"chain\":\"alpha\",\"to\":\"%s\",\"amount\":\"1\",\"idempotent\":true,\"nonce\":\"%s\"}",
-            facts.path("payee").asText(), "0f".repeat(16));
+            facts.path("payee").asString(), "0f".repeat(16));
     for (Map.Entry<String, JsonNode> token : facts.path("tokens").properties()) {
-      String secret = token.getValue().asText();
+      String secret = token.getValue().asString();
       assertThat(send(HttpRequest.newBuilder(port.resolve("/v1/admin/journal/streams")), secret))
           .isEqualTo(200);
       HttpRequest.Builder pay =

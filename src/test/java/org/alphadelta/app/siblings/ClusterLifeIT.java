@@ -65,7 +65,7 @@ class ClusterLifeIT {
     await("the warning", () -> hasLostRedundancy(second));
     assertThat(
             Json.parse(assertExit(ExitCode.NO, second, "cluster status -o json").out())
-                .findValuesAsText("survives_loss"))
+                .findValuesAsString("survives_loss"))
         .containsExactly("yes", "unknown");
     assertThat(assertExit(ExitCode.NO, second, "cluster status").out())
         .containsOnlyOnce("docs/runbooks/cluster.md");
@@ -200,7 +200,7 @@ class ClusterLifeIT {
     upgrade.vote(first, "yes");
     cluster
         .signer()
-        .run("approve", cluster.signer().run("approvals").at("/requests/0/id").asText(), "--yes");
+        .run("approve", cluster.signer().run("approvals").at("/requests/0/id").asString(), "--yes");
     upgrade.approve(all);
     for (LiveMember member : all) {
       await(
@@ -266,7 +266,7 @@ class ClusterLifeIT {
         List.of(states) + " at " + at.name(),
         () ->
             at.ask("/v1/cluster")
-                .filter(json -> json.findValuesAsText("state").equals(List.of(states)))
+                .filter(json -> json.findValuesAsString("state").equals(List.of(states)))
                 .isPresent());
   }
 

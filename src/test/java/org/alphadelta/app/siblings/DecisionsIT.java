@@ -127,7 +127,7 @@ class DecisionsIT {
                     "proposal remove-validator %s --home %s",
                     others.getLast().key().hex(), others.getFirst().home()))
             .findPath("change_id")
-            .asText();
+            .asString();
     long proposed = first.newestHeight();
     await("the change", () -> second.newestHeight() > proposed + 2);
     cli.adn("proposal vote %s yes --yes --home %s", change, first.home());
@@ -186,7 +186,7 @@ class DecisionsIT {
         () -> cli.type("signer log --home %s", home).out().contains("signer-state-behind"));
 
     assertThat(vote(first, "yes").exitCode()).isEqualTo(ExitCode.NO);
-    assertThat(cluster.signer().run("approvals").findValuesAsText("id")).isEmpty();
+    assertThat(cluster.signer().run("approvals").findValuesAsString("id")).isEmpty();
   }
 
   private static void pay(LiveMember machine, Map<String, Object> order) {
@@ -198,7 +198,7 @@ class DecisionsIT {
     String key = others.getLast().key().hex();
     cli.type(command, key, first.home());
     approveTheRequest();
-    String change = cli.adn(command, key, first.home()).findPath("change_id").asText();
+    String change = cli.adn(command, key, first.home()).findPath("change_id").asString();
     awaitBlocks(second);
     return change;
   }
@@ -234,7 +234,7 @@ class DecisionsIT {
   }
 
   private List<String> requests() {
-    return cluster.signer().run("approvals").path("requests").findValuesAsText("id");
+    return cluster.signer().run("approvals").path("requests").findValuesAsString("id");
   }
 
   private void approveTheRequest() {

@@ -3,8 +3,6 @@ package org.alphadelta.app.siblings;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -26,6 +24,8 @@ import org.alphadelta.signer.etcd.EtcdClient;
 import org.alphadelta.signer.etcd.MemberList;
 import org.alphadelta.signer.etcd.Register;
 import org.alphadelta.signer.store.SignerHome;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The hosts of a cluster on loopback, each with a real member of etcd in its home. A host, its

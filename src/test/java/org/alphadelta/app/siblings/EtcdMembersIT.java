@@ -3,7 +3,6 @@ package org.alphadelta.app.siblings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The commands that found, grow and repair etcd, on real members and without nodes. */
 class EtcdMembersIT {
@@ -199,7 +199,7 @@ class EtcdMembersIT {
     assertThat(added.path("needs_introduction").asBoolean(true)).isFalse();
     assertThat(hosts.home("m1").resolve("config/adn.conf"))
         .content()
-        .contains("m2=" + added.path("node_key").asText());
+        .contains("m2=" + added.path("node_key").asString());
     assertThat(voters()).containsExactly("m1", "m2", "m3");
     assertThat(before.members()).extracting(MemberList.Member::id).doesNotContain(idOf("m2"));
   }
@@ -220,7 +220,7 @@ class EtcdMembersIT {
 
     assertThat(hosts.home("m1").resolve("config/adn.conf"))
         .content()
-        .contains("m1=" + added.path("node_key").asText());
+        .contains("m1=" + added.path("node_key").asString());
   }
 
   @Test

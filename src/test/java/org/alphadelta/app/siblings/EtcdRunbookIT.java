@@ -245,7 +245,7 @@ class EtcdRunbookIT {
 
   private List<String> conditions() {
     return machine.ask("/v1/node/status").stream()
-        .flatMap(status -> status.path("conditions").findValuesAsText("code").stream())
+        .flatMap(status -> status.path("conditions").findValuesAsString("code").stream())
         .toList();
   }
 

@@ -116,7 +116,7 @@ class HalfDeadHostsIT {
         .as("blocks by the removed machine")
         .isFalse();
 
-    String key = type(first, "signer add-key -o json").json().path("key").asText();
+    String key = type(first, "signer add-key -o json").json().path("key").asString();
     network.start(first);
     awaitBlocks(first);
     type(first, "validator rotate-key --yes").exitsWith(ExitCode.DONE);
@@ -125,14 +125,14 @@ class HalfDeadHostsIT {
         () ->
             first
                 .ask("/v1/node/status")
-                .filter(all -> all.at("/validator/key").asText().equals(key))
+                .filter(all -> all.at("/validator/key").asString().equals(key))
                 .isPresent());
     awaitBlocks(first);
     assertThat(
             type(first, "signer status -o json")
                 .json()
                 .at("/etcd/signers")
-                .findValuesAsText("name"))
+                .findValuesAsString("name"))
         .containsExactly("m1");
     assertThat(network.isAlive(second)).isTrue();
   }

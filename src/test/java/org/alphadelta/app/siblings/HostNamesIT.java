@@ -104,7 +104,7 @@ class HostNamesIT {
         signer
             .run("init", "--network", label, "--from", first.home().toString(), "--yes")
             .path("link_key")
-            .asText();
+            .asString();
     Files.writeString(
         first.home().resolve("config/adn.conf"),
         "adn.signer.port = " + ports.get(0) + "\n",
@@ -123,7 +123,7 @@ class HostNamesIT {
             "adn.rest.port=" + ports.get(4),
             "adn.signer.port=" + ports.get(5));
     LiveMember second = LiveMember.in(home);
-    String nodes = one.path("signer_node").asText() + "," + two.path("signer_node").asText();
+    String nodes = one.path("signer_node").asString() + "," + two.path("signer_node").asString();
     String elsewhere = writeHosts("signer", "127.0.0.2 host-a", "127.0.0.3 host-b");
     String secondHosts = writeHosts("m2", "127.0.0.2 host-a", "127.0.1.1 host-b");
 
@@ -155,7 +155,7 @@ class HostNamesIT {
 
   private static long countReadyMachines(LiveMember at) {
     return at.ask("/v1/node/status").stream()
-        .flatMap(status -> status.at("/cluster/machines").findValuesAsText("state").stream())
+        .flatMap(status -> status.at("/cluster/machines").findValuesAsString("state").stream())
         .filter("ready"::equals)
         .count();
   }

@@ -1,6 +1,5 @@
 package org.alphadelta.app.siblings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +14,7 @@ import org.alphadelta.harness.SimulatedEtcd;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.simulator.ClusterCalls;
 import org.alphadelta.signer.etcd.EtcdAccess;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One validator of a {@link LiveNetwork} that runs on several machines through a remote signer.
@@ -39,7 +39,7 @@ public record LiveCluster(
     nodes.add(
         run(first, "init --machine %s --listen %s", first.name(), freeAddress(first))
             .path("signer_node")
-            .asText());
+            .asString());
     for (int i = 1; i < size; i++) {
       nodes.add(add(machines, first.name() + (char) ('a' + i)));
     }
@@ -91,10 +91,10 @@ public record LiveCluster(
             "adn.signer.port=" + ports.get(2),
             List.of(options));
     for (LiveMember other : machines.subList(1, machines.size())) {
-      run(other, "add %s --listen %s --peer %s", name, listen, added.path("peer").asText());
+      run(other, "add %s --listen %s --peer %s", name, listen, added.path("peer").asString());
     }
     machines.add(LiveMember.of(name, home, ports.get(0), ports.get(1), first.address()));
-    return added.path("signer_node").asText();
+    return added.path("signer_node").asString();
   }
 
   /** Runs a command of {@code adn cluster} on a machine's home. It must succeed. */

@@ -103,7 +103,7 @@ class RepeatedOrdersIT {
     LiveCluster cluster = start(1);
     LiveMember first = cluster.machine(0);
     Path second = cluster.machine(1).home();
-    String next = cluster.signer().run("add-key").findPath("key").asText();
+    String next = cluster.signer().run("add-key").findPath("key").asString();
     String transfer = "tx transfer --chain delta --to %s --amount %s --timeout 20s --home %s ";
     String keyed = transfer + "--idempotency-key rent";
     Address payee = new Address(NetworkId.DEVNET, PAYEE);
@@ -217,7 +217,7 @@ class RepeatedOrdersIT {
                 "upgrade propose --yes --wait --inherit-accounts --activation-height %s --home %s",
                 TIMING.activationHeight(next.newestHeight()), home)
             .path("proposal_id")
-            .asText();
+            .asString();
     cli.adn("proposal vote %s yes --yes --home %s", id, home);
     await("the upgrade", next::hasUpgraded);
     network.stop(List.of(next));

@@ -2,7 +2,6 @@ package org.alphadelta.app.signer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A validator votes for mainnet with its own key, and moves to a remote signer before the handover.
@@ -79,10 +79,10 @@ class LateSignerIT {
       network.start(node, MainnetHandoverIT.compileMainnet(directory));
       ProposedUpgrade.await(
           "the refused attestation",
-          () -> signer.run("log").findValuesAsText("code").contains("signer-other-network"));
+          () -> signer.run("log").findValuesAsString("code").contains("signer-other-network"));
       ProposedUpgrade.await(
           "the request", () -> signer.run("approvals").path("requests").size() == 1);
-      signer.run("approve", signer.run("approvals").at("/requests/0/id").asText(), "--yes");
+      signer.run("approve", signer.run("approvals").at("/requests/0/id").asString(), "--yes");
       ProposedUpgrade.await("mainnet", () -> node.ask("/mainnet/delta/block/1").isPresent());
 
       assertThat(signer.run("status").path("sign_states"))
@@ -90,7 +90,7 @@ class LateSignerIT {
           .allMatch(
               state ->
                   state.hasNonNull("last_height")
-                      == state.path("network").asText().equals("testnet"));
+                      == state.path("network").asString().equals("testnet"));
     }
   }
 
@@ -107,7 +107,7 @@ class LateSignerIT {
             "upgrade propose --yes --params %s --activation-height %s --home %s --wait",
             next, activation, node.home());
     return new ProposedUpgrade(
-        submitted.path("proposal_id").asText(),
+        submitted.path("proposal_id").asString(),
         InputFile.read(next.resolve("genesis.pair"), GenesisPair.CODEC).id(),
         activation,
         network.trigger(network.pair().chain(ChainKind.ALPHA)));

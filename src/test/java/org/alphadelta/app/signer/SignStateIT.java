@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -38,6 +36,8 @@ import org.awaitility.core.TerminalFailureException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Replaces the files of real validators while they are stopped. Each must refuse to sign, exit with
@@ -97,11 +97,7 @@ class SignStateIT {
   }
 
   private static JsonNode json(String text) {
-    try {
-      return new JsonMapper().readTree(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new JsonMapper().readTree(text);
   }
 
   private long reaches(Adn.RunningNode node, long wanted) {
@@ -184,7 +180,7 @@ class SignStateIT {
     BackupScene.change(first, state -> state.covering(FAR));
     node = start(first);
     reaches(node, height(other));
-    assertThat(json(ask(node, "/v1/node/status")).at("/chains/0/activity").asText())
+    assertThat(json(ask(node, "/v1/node/status")).at("/chains/0/activity").asString())
         .isEqualTo("below-watermark");
     stop(node);
     assertThat(watermarks(first))

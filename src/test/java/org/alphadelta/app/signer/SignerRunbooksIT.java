@@ -2,7 +2,6 @@ package org.alphadelta.app.signer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** One of two validators has a remote signer. The chains need its every vote. */
 @NotInMainnetBuild
@@ -67,7 +67,7 @@ class SignerRunbooksIT {
     moveToSigner();
     restoreNode();
     for (JsonNode key : signer.run("status").path("keys")) {
-      rebuildNode(key.asText());
+      rebuildNode(key.asString());
     }
     recoverSigner();
     bothChainsGoOn();
@@ -95,7 +95,7 @@ class SignerRunbooksIT {
     startSigner();
     upgrade.activate();
     await("the certificate", () -> signer.run("approvals").path("requests").size() == 1);
-    signer.run("approve", signer.run("approvals").at("/requests/0/id").asText(), "--yes");
+    signer.run("approve", signer.run("approvals").at("/requests/0/id").asString(), "--yes");
     await("the new Alpha", () -> other.ask("/devnet/alpha/block/5?generation=1").isPresent());
     assertThat(other.hasUpgraded()).isFalse();
 
@@ -140,7 +140,7 @@ class SignerRunbooksIT {
             own.home(),
             pins(),
             "127.0.0.1:" + other.p2pPort(),
-            signer.run("status").path("link_key").asText(),
+            signer.run("status").path("link_key").asString(),
             key,
             own.p2pPort(),
             own.restPort())
@@ -150,7 +150,7 @@ class SignerRunbooksIT {
     network.start(own);
     bothChainsGoOn();
     String listed = cli.type("keys list --home %s", own.home()).exitsWith(0).out();
-    assertThat(signer.run("status").path("keys")).allMatch(one -> listed.contains(one.asText()));
+    assertThat(signer.run("status").path("keys")).allMatch(one -> listed.contains(one.asString()));
     assertThat(listed).contains("it has credits");
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.app.signer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A real node whose signer has its keys in real tokens. */
 @Tag("full")
@@ -89,8 +89,8 @@ class TokenSignerIT {
     rotateTo(host.softHsm("second", Actors.pair(2)));
 
     JsonNode old = keys().path(1);
-    assertThat(old.findValuesAsText("code")).containsExactly("credits", "credits");
-    for (String sentence : old.findValuesAsText("sentence")) {
+    assertThat(old.findValuesAsString("code")).containsExactly("credits", "credits");
+    for (String sentence : old.findValuesAsString("sentence")) {
       approved(sentence.substring(sentence.indexOf("tx transfer"))).exitsWith(0);
     }
     assertThat(keys().path(1).path("safe_to_destroy").asBoolean()).isTrue();
@@ -109,7 +109,7 @@ class TokenSignerIT {
     Path away = Files.move(old, directory.resolve("away"));
     serve(node);
     sole.awaitBlocks(2);
-    String sentence = keys().path(1).findValuesAsText("sentence").getFirst();
+    String sentence = keys().path(1).findValuesAsString("sentence").getFirst();
     String transfer = sentence.substring(sentence.indexOf("tx transfer"));
     assertThat(approved(transfer).err()).contains("pkcs11:token=first");
     Files.move(away, old);
@@ -183,7 +183,7 @@ class TokenSignerIT {
         await()
             .atMost(SoleValidator.PATIENCE)
             .until(() -> setup.run("approvals").path("requests"), all -> !all.isEmpty());
-    setup.run("approve", requests.path(0).path("id").asText(), "--yes");
+    setup.run("approve", requests.path(0).path("id").asString(), "--yes");
     rotation.join().exitsWith(0);
   }
 

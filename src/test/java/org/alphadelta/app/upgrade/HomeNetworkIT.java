@@ -202,7 +202,7 @@ class HomeNetworkIT {
                 "upgrade propose --yes --network mainnet --no-accounts --activation-height %s --home %s",
                 first.activation(), network.members().getLast().home())
             .path("proposal_id")
-            .asText();
+            .asString();
     await("the rival", () -> node.ask("/v1/proposals/" + corrected).isPresent());
 
     Terminal.Outcome vote = type("proposal vote %s yes --yes --home %s", corrected, node.home());
@@ -271,7 +271,7 @@ class HomeNetworkIT {
     return terminal()
         .adn("token create %s --scope pay --home %s", name, node.home())
         .path("token")
-        .asText();
+        .asString();
   }
 
   private Terminal.Outcome pay(LiveMember node, String token, NetworkId network)

@@ -89,8 +89,8 @@ class KuboIT {
       Directories.delete(home.parameters());
       Cli.Outcome preflight = adn.type("adn upgrade preflight -o json " + byId).exitsWith(31);
       assertThat(Json.parse(preflight.out()).path("checks"))
-          .filteredOn(check -> check.path("name").asText().matches(".* parameters|genesis"))
-          .extracting(check -> check.path("answer").asText())
+          .filteredOn(check -> check.path("name").asString().matches(".* parameters|genesis"))
+          .extracting(check -> check.path("answer").asString())
           .containsExactly("ok", "ok", "ok");
     }
   }
@@ -113,7 +113,7 @@ class KuboIT {
             "application/json",
             BodyPublishers.ofByteArray(Json.write(new ProposalRequestJson(terms)).toArray()));
     assertThat(answer.status()).as(answer.toString()).isLessThan(300);
-    return sole.newestProposal(0).path("proposal_id").asText();
+    return sole.newestProposal(0).path("proposal_id").asString();
   }
 
   /** Lists so many accounts in a parameter file that it has exactly the largest size. */

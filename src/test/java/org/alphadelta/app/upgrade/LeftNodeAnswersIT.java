@@ -6,7 +6,6 @@ import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** What clients get from a node whose network has moved to new chains without it. */
 @NotInMainnetBuild
@@ -237,7 +237,7 @@ class LeftNodeAnswersIT {
           node.node()
               .post(
                   "/network/transaction/batch", new BatchRequestJson(List.of(signed.canonical())));
-      assertThat(batch.at("/results/0/problem/code").asText()).isEqualTo(LEFT_BEHIND);
+      assertThat(batch.at("/results/0/problem/code").asString()).isEqualTo(LEFT_BEHIND);
       assertThat(batch.at("/results/0/problem/status").asInt()).isEqualTo(503);
       assertLeftBehind(() -> order(node, signed.transaction()));
       assertThat(node.ask("/network/" + kind + "/transaction/" + signed.id())).isEmpty();
@@ -315,7 +315,7 @@ class LeftNodeAnswersIT {
   }
 
   private Optional<String> findRival(ProposedUpgrade upgrade) {
-    return last.node().get("/v1/proposals").findValuesAsText("proposal_id").stream()
+    return last.node().get("/v1/proposals").findValuesAsString("proposal_id").stream()
         .filter(id -> !id.equals(upgrade.id()))
         .findFirst();
   }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -84,6 +82,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Upgrades a testnet validator to mainnet with real processes and no manual file edits. The
@@ -113,7 +113,7 @@ public class MainnetHandoverIT {
     mainnet = compileMainnet(directory);
     handedOver = directory.resolve("v1");
     JsonNode approved = approve();
-    proposal = approved.path("proposal_id").asText();
+    proposal = approved.path("proposal_id").asString();
     activation = approved.path("activation_height").asLong();
     validator = Optional.of(SoleValidator.of(handedOver).key());
   }
@@ -145,7 +145,7 @@ public class MainnetHandoverIT {
   void aTestnetValidatorGoesOnAsMainnetWithItsOldChainInAnArchive() throws IOException {
     Path home = copy("goes-on");
     JsonNode info = JSON.readTree(home.resolve("upgrade-info.json").toFile());
-    assertThat(info.path("build").asText()).isEqualTo("mainnet");
+    assertThat(info.path("build").asString()).isEqualTo("mainnet");
     assertThat(upgrades("start", "--home", home.toString()).exitCode()).isEqualTo(OTHER_BUILD);
     SoleValidator asked = SoleValidator.of(home);
     try (Adn.RunningNode node = testnet(home, "early", "--archive")) {
@@ -156,12 +156,12 @@ public class MainnetHandoverIT {
     try (Adn.RunningNode node = mainnet(home, "mainnet")) {
       asked.until(node, "/network/delta/height/latest", a -> a.body().path("height").asInt() > 0);
       JsonNode hash = asked.get(node, "/network/genesis/hash?chain=alpha").body();
-      assertThat(hash.path("genesis_hash").asText())
-          .isEqualTo(info.path("target").path("alpha").asText());
+      assertThat(hash.path("genesis_hash").asString())
+          .isEqualTo(info.path("target").path("alpha").asString());
       JsonNode first =
           asked.get(node, "/v1/journal/streams/node/events?from=1&limit=1").body().at("/events/0");
       assertThat(last).isNotEmpty();
-      assertThat(first.path("payload").asText())
+      assertThat(first.path("payload").asString())
           .isEqualTo(new NodeEvent.JournalBegan(last).canonical().hex());
       theFeedCrossesTheHandover(asked, node);
       node.kill();
@@ -294,7 +294,8 @@ public class MainnetHandoverIT {
           .singleElement()
           .satisfies(
               served ->
-                  assertThat(served.path("canonical").asText()).isEqualTo(real.canonical().hex()));
+                  assertThat(served.path("canonical").asString())
+                      .isEqualTo(real.canonical().hex()));
     }
   }
 
@@ -613,19 +614,21 @@ public class MainnetHandoverIT {
 
   private static void theFeedCrossesTheHandover(SoleValidator asked, Adn.RunningNode node) {
     JsonNode block = asked.get(node, "/testnet/alpha/block/1").body();
-    PublicKey payer = Address.parse(NetworkId.TESTNET, block.findValue("sender").asText()).key();
+    PublicKey payer = Address.parse(NetworkId.TESTNET, block.findValue("sender").asString()).key();
     String feed = "/testnet/account/" + new Address(NetworkId.TESTNET, payer) + "/transfers";
     JsonNode old = asked.until(node, feed, a -> a.status() != 503).body();
-    assertThat(old.findValuesAsText("type"))
+    assertThat(old.findValuesAsString("type"))
         .as(old.toString())
         .containsSubsequence("balance", "transfer", "upgrade");
-    JsonNode next = asked.get(node, feed + "?cursor=" + old.path("cursor").asText()).body();
-    assertThat(next.at("/entries/0/chain/network").asText()).isEqualTo("mainnet");
+    JsonNode next = asked.get(node, feed + "?cursor=" + old.path("cursor").asString()).body();
+    assertThat(next.at("/entries/0/chain/network").asString()).isEqualTo("mainnet");
     JsonNode found =
-        asked.get(node, "/network/alpha/transaction/" + old.findValue("id").asText()).body();
-    assertThat(found.at("/chain/network").asText()).isEqualTo("testnet");
+        asked.get(node, "/network/alpha/transaction/" + old.findValue("id").asString()).body();
+    assertThat(found.at("/chain/network").asString()).isEqualTo("testnet");
     Path pins = new HomeLayout(handedOver).pins();
-    new Cli().type("tx show %s --node %s", old.findValue("id").asText(), node.rest()).exitsWith(0);
+    new Cli()
+        .type("tx show %s --node %s", old.findValue("id").asString(), node.rest())
+        .exitsWith(0);
     assertThat(
             new Cli()
                 .type(
@@ -633,6 +636,6 @@ public class MainnetHandoverIT {
                     new Address(NetworkId.TESTNET, payer), node.rest(), pins)
                 .exitsWith(0)
                 .out())
-        .contains(old.findValue("id").asText(), "mainnet g0 alpha");
+        .contains(old.findValue("id").asString(), "mainnet g0 alpha");
   }
 }

@@ -39,7 +39,7 @@ class NewParametersIT {
                     + " --transfer-fee 7 -o json")
             .json()
             .findValue("change_id")
-            .asText();
+            .asString();
     for (LiveMember voter : network.members()) {
       await("the proposal", () -> voter.has("validators", "change-proposed"));
       type(voter, "proposal vote " + id + " yes --yes");
@@ -63,7 +63,7 @@ class NewParametersIT {
     List<String> fees =
         one.ask("/network/account/" + one.address() + "/transfers?chain=alpha")
             .orElseThrow()
-            .findValuesAsText("fee");
+            .findValuesAsString("fee");
     assertThat(fees).containsExactly("1", "7", "7");
   }
 

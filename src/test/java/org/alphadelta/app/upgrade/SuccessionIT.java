@@ -2,7 +2,6 @@ package org.alphadelta.app.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.genesis.CertificateStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Checks that nodes can join an upgraded network with only the pin file from before the upgrade and
@@ -73,7 +73,7 @@ class SuccessionIT {
                     .body()
                     .path("genesis")
                     .path("source")
-                    .asText())
+                    .asString())
             .isEqualTo(source);
       }
     }
@@ -92,9 +92,9 @@ class SuccessionIT {
     assertThat(account.path("proven").asBoolean()).isTrue();
 
     String paid =
-        Wallet.type("tx send %s --node %s", early, node).json().path("transaction").asText();
+        Wallet.type("tx send %s --node %s", early, node).json().path("transaction").asString();
     JsonNode shown = Wallet.type("tx show %s --node %s", paid, node).json();
-    assertThat(shown.path("status").asText()).isEqualTo("included");
+    assertThat(shown.path("status").asString()).isEqualTo("included");
     Path late = wallet.sign(directory.resolve("late.tx"), validator.pair(), 77);
     assertThat(Wallet.type("tx send %s --node %s", late, node).exitsWith(3).out())
         .contains("chain-left");

@@ -3,7 +3,6 @@ package org.alphadelta.app.upgrade;
 import static org.alphadelta.harness.ProposedUpgrade.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -33,6 +32,7 @@ import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Types {@code docs/tasks/upgrade-a-network.md} as it is written, from a devnet through a testnet
@@ -146,13 +146,13 @@ class UpgradeGuideIT {
       for (LiveMember node : nodes()) {
         await("the proposal at " + node.name(), () -> findOpenProposal(node).isPresent());
       }
-      return findOpenProposal(observer).orElseThrow().path("proposal_id").asText();
+      return findOpenProposal(observer).orElseThrow().path("proposal_id").asString();
     }
 
     private Optional<JsonNode> findOpenProposal(LiveMember node) {
       return node.ask("/v1/proposals")
           .map(all -> all.at("/proposals/0"))
-          .filter(newest -> newest.path("status").asText().equals("open"));
+          .filter(newest -> newest.path("status").asString().equals("open"));
     }
 
     private void activateIfOpen() {

@@ -2,7 +2,6 @@ package org.alphadelta.app.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +26,7 @@ import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.protocol.governance.Actors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Types the first upgrade of {@code docs/tasks/upgrade-a-network.md}, without its change of
@@ -88,7 +88,7 @@ class UpgradeRunbookIT {
     JsonNode verified =
         SoleValidator.command(
             "proposal", "show", "--verify", proposal, "--node", validator.node().rest());
-    assertThat(verified.path("status").asText()).isEqualTo("approved");
+    assertThat(verified.path("status").asString()).isEqualTo("approved");
     assertThat(verified.at("/changes/differences")).isEmpty();
     assertThat(verified.at("/changes/old/delta/supply").asLong())
         .isEqualTo(4_001_000 - 3 - 5)
@@ -106,7 +106,7 @@ class UpgradeRunbookIT {
     assertThat(outcome.exitCode()).as("%s%n%s", command, outcome).isZero();
     assertThat(outcome.err() + outcome.out()).as(command).doesNotContainIgnoringCase("drops all");
     if (command.startsWith("adn upgrade propose")) {
-      proposal = validator.newestProposal(0).path("proposal_id").asText();
+      proposal = validator.newestProposal(0).path("proposal_id").asString();
     }
   }
 
@@ -131,7 +131,7 @@ class UpgradeRunbookIT {
   }
 
   private void activate() {
-    String target = get("/v1/proposals/" + proposal).path("alpha_expected_hash").asText();
+    String target = get("/v1/proposals/" + proposal).path("alpha_expected_hash").asString();
     ChainId alpha = new ChainId(SoleValidator.NETWORK, 1, ChainKind.ALPHA, Hash.ofHex(target));
     NodeHttpClient node = NodeHttpClient.at(URI.create(validator.node().rest()));
     validator.runTo(get("/v1/proposals/" + proposal).path("activation_height").asLong());

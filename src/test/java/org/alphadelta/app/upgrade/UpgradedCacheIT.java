@@ -2,7 +2,6 @@ package org.alphadelta.app.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import org.alphadelta.app.SoleValidator;
 import org.alphadelta.harness.Simulated;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Restarts a validator after it has upgraded its network to the next generation. */
 @NotInMainnetBuild
@@ -26,7 +26,7 @@ class UpgradedCacheIT {
       validator.start();
       String first = genesis(validator.get(GENESIS));
       JsonNode proposed = validator.approve();
-      String proposal = proposed.path("proposal_id").asText();
+      String proposal = proposed.path("proposal_id").asString();
       validator.runTo(proposed.path("activation_height").asLong());
       String second =
           genesis(
@@ -54,12 +54,12 @@ class UpgradedCacheIT {
     assertThat(validator.get("/v1/proposals/" + proposal + "?generation=0").status())
         .isEqualTo(200);
     assertThat(
-            validator.get(block + "?generation=0").body().path("header").path("upgrade").asText())
+            validator.get(block + "?generation=0").body().path("header").path("upgrade").asString())
         .isEqualTo(proposal);
     assertThat(validator.get(block + "?generation=2").status()).isEqualTo(404);
   }
 
   private static String genesis(SoleValidator.Answer answer) {
-    return answer.body().path("genesis_hash").asText();
+    return answer.body().path("genesis_hash").asString();
   }
 }

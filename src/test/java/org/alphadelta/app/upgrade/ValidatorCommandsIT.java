@@ -2,7 +2,6 @@ package org.alphadelta.app.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.governance.Application;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Types the commands of {@code adn validator} at a node, the only validator of its network. */
 @Simulated
@@ -36,7 +36,7 @@ class ValidatorCommandsIT {
       sole.start();
       sole.awaitBlocks(2);
       type(sole, "rotate-key").exitsWith(ExitCode.NOT_CONFIRMED);
-      assertThat(key(sole, 1).findValuesAsText("code")).containsExactly("committee");
+      assertThat(key(sole, 1).findValuesAsString("code")).containsExactly("committee");
       rotateAndDestroy(sole, 1);
       rotateAndDestroy(sole, 2);
       assertThat(key(sole, 1).path("needed_for")).as("its attestation is still served").isEmpty();
@@ -80,9 +80,10 @@ class ValidatorCommandsIT {
       sole.awaitBlocks(2);
       String rotate = "validator rotate-key --wait --home %s";
       Cli.Outcome declined = new Cli().answering("n").type(rotate, sole.home());
-      String next = key(sole, 2).path("key").asText();
+      String next = key(sole, 2).path("key").asString();
       assertThat(declined.exitsWith(ExitCode.NOT_CONFIRMED).err())
-          .containsSubsequence(next, key(sole, 2).path("file").asText(), "validator.pub", "[y/N]");
+          .containsSubsequence(
+              next, key(sole, 2).path("file").asString(), "validator.pub", "[y/N]");
 
       sole.stop();
       sole.start();
@@ -91,11 +92,11 @@ class ValidatorCommandsIT {
       assertThat(type(sole, "rotate-key", "--yes", "--saved", Actors.v(9).hex()).exitsWith(3).err())
           .contains("key-not-saved");
       type(sole, "rotate-key", "--yes", "--saved", "my key").exitsWith(ExitCode.USAGE);
-      assertThat(key(sole, 2).findValuesAsText("code")).containsExactly("unused");
+      assertThat(key(sole, 2).findValuesAsString("code")).containsExactly("unused");
       assertThat(adn(sole, "proposal list").out()).doesNotContain("rotat");
 
       new Cli().answering("y").type(rotate, sole.home()).exitsWith(0);
-      assertThat(key(sole, 2).findValuesAsText("code")).containsExactly("committee");
+      assertThat(key(sole, 2).findValuesAsString("code")).containsExactly("committee");
       assertThat(type(sole, "rotate-key", "--yes", "--saved", next).exitsWith(3).err())
           .contains("no-next-key");
       assertThat(key(sole, 3).isMissingNode()).as("a repeat writes no further key").isTrue();
@@ -144,14 +145,14 @@ class ValidatorCommandsIT {
     return adn(sole, "proposal set-parameters -o json " + options)
         .json()
         .at("/change/change_id")
-        .asText();
+        .asString();
   }
 
   /** The newcomer never confirms, so the change stays open. */
   private void votesOnANewcomer(SoleValidator sole) throws IOException {
     propose(sole, "vl", "text").isRefused(3, "name-taken");
     String id =
-        propose(sole, "erin", "json").json().at("/change/change_id").asText().substring(0, 8);
+        propose(sole, "erin", "json").json().at("/change/change_id").asString().substring(0, 8);
     assertThat(adn(sole, "proposal list").out())
         .contains("named erin", "Welcome", "adn proposal vote " + id);
     assertThat(adn(sole, "proposal vote " + id + " yes --yes --force").exitsWith(0).err())
@@ -185,12 +186,12 @@ class ValidatorCommandsIT {
     Rotations.rotate(sole.home());
     JsonNode old = key(sole, number);
     assertThat(old.path("safe_to_destroy").asBoolean()).isFalse();
-    assertThat(old.findValuesAsText("code")).containsExactly("credits", "credits");
-    for (String sentence : old.findValuesAsText("sentence")) {
+    assertThat(old.findValuesAsString("code")).containsExactly("credits", "credits");
+    for (String sentence : old.findValuesAsString("sentence")) {
       new Cli().type(sentence.substring(sentence.indexOf("tx transfer"))).exitsWith(0);
     }
     assertThat(key(sole, number).path("safe_to_destroy").asBoolean()).isTrue();
-    Files.delete(Path.of(old.path("file").asText()));
+    Files.delete(Path.of(old.path("file").asString()));
     sole.stop();
     sole.start();
     sole.awaitBlocks(2);

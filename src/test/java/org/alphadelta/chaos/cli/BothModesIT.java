@@ -2,13 +2,13 @@ package org.alphadelta.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 @Tag("full")
 class BothModesIT {
@@ -24,7 +24,7 @@ class BothModesIT {
 
     assertThat(both.path("runs"))
         .allSatisfy(run -> assertThat(run.at("/fired/slow-prevotes").asLong()).isPositive())
-        .extracting(run -> run.path("mode").asText())
+        .extracting(run -> run.path("mode").asString())
         .containsExactly("sim", "real");
   }
 }

@@ -2,8 +2,6 @@ package org.alphadelta.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.common.collect.ImmutableList;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +23,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ChaosCommandsTest {
@@ -40,7 +40,7 @@ class ChaosCommandsTest {
 
   /** Runs the printed replay line, with another directory. */
   private JsonNode replay(JsonNode run, int exitCode, Path out) {
-    List<Object> words = new ArrayList<>(List.of(run.path("replay").asText().split(" ", -1)));
+    List<Object> words = new ArrayList<>(List.of(run.path("replay").asString().split(" ", -1)));
     words.addAll(List.of("--out", out));
     return terminal.json(exitCode, words.subList(2, words.size()).toArray());
   }
@@ -54,12 +54,12 @@ class ChaosCommandsTest {
         terminal.json(
             0, "run", "--on=engine", scenario(directory, DUPLICATES), "--seed", 9, "--out", out);
 
-    assertThat(run.path("verdict").asText()).isEqualTo("valid");
-    assertThat(run.path("properties").findValuesAsText("name")).contains("agreement");
+    assertThat(run.path("verdict").asString()).isEqualTo("valid");
+    assertThat(run.path("properties").findValuesAsString("name")).contains("agreement");
     assertThat(run.at("/fired/duplicate").asLong())
         .isPositive()
         .isEqualTo(run.at("/rules/0/fired").asLong() + run.at("/rules/1/fired").asLong());
-    assertThat(Path.of(run.path("report").asText())).isRegularFile();
+    assertThat(Path.of(run.path("report").asString())).isRegularFile();
     assertThat(terminal.json(0, "show", out).path("fired")).isEqualTo(run.path("fired"));
     assertThat(
             DocumentBuilderFactory.newInstance()
@@ -90,7 +90,7 @@ class ChaosCommandsTest {
     Files.write(history, lines);
     String result = Files.readString(out.resolve("result.json"));
 
-    assertThat(terminal.json(3, "replay", out, "--check-only").path("verdict").asText())
+    assertThat(terminal.json(3, "replay", out, "--check-only").path("verdict").asString())
         .isEqualTo("invalid");
     assertThat(replay(run, 4, directory.resolve("again")).path("identical").asBoolean(true))
         .isFalse();
@@ -108,15 +108,15 @@ class ChaosCommandsTest {
         terminal.json(
             4, "run", "--on=engine", scenario(directory, ""), idle, "--runs", 2, "--out", out);
 
-    assertThat(all.path("verdict").asText()).isEqualTo("unknown");
+    assertThat(all.path("verdict").asString()).isEqualTo("unknown");
     assertThat(all.at("/fired/drop").asLong(-1)).isZero();
     assertThat(all.path("runs"))
-        .extracting(run -> run.path("seed").asInt() + " " + run.path("report").isTextual())
+        .extracting(run -> run.path("seed").asInt() + " " + run.path("report").isString())
         .containsExactly("1 true", "2 false", "1 true", "2 true");
     assertThat(all.path("report")).isEqualTo(all.at("/runs/2/report"));
     assertThat(replay(all.at("/runs/1"), 0, directory.resolve("again")).path("seed").asInt())
         .isEqualTo(2);
-    terminal.type("replay", out).isRefused(2, all.path("replay").asText());
+    terminal.type("replay", out).isRefused(2, all.path("replay").asString());
   }
 
   @Test
@@ -126,13 +126,13 @@ class ChaosCommandsTest {
         terminal.json(
             3, "run", "--on=engine", "two-equivocators", "--out", directory.resolve("out"));
 
-    assertThat(run.path("culprits")).extracting(JsonNode::asText).containsExactly("v3", "v4");
+    assertThat(run.path("culprits")).extracting(JsonNode::asString).containsExactly("v3", "v4");
     JsonNode small =
         terminal.json(
             3,
             "run",
             "--on=engine",
-            run.path("smallest").asText(),
+            run.path("smallest").asString(),
             "--no-shrink",
             "--out",
             directory.resolve("b"));
@@ -180,12 +180,12 @@ class ChaosCommandsTest {
         .hasSize(catalog.entries().size() + ScenarioSource.SHIPPED.size())
         .allSatisfy(
             entry -> {
-              assertThat(ImmutableList.copyOf(entry.fieldNames()))
-                  .isEqualTo(ImmutableList.copyOf(all.get(0).fieldNames()));
-              assertThat(entry.path("description").asText()).isNotEmpty();
+              assertThat(ImmutableList.copyOf(entry.propertyNames()))
+                  .isEqualTo(ImmutableList.copyOf(all.get(0).propertyNames()));
+              assertThat(entry.path("description").asString()).isNotEmpty();
               assertThat(entry.path("runs_on")).isNotEmpty();
             })
-        .extracting(entry -> entry.path("name").asText())
+        .extracting(entry -> entry.path("name").asString())
         .doesNotHaveDuplicates();
     for (CatalogEntry entry : catalog.entries()) {
       String example = String.join("\n", Entries.exampleScenario(entry));
@@ -304,7 +304,7 @@ class ChaosCommandsTest {
         terminal.json(0, "run", "late-precommits", "--on=engine", "--with", source, "--out", out);
 
     assertThat(run.at("/fired/late-precommits").asLong()).isPositive();
-    assertThat(run.path("replay").asText()).endsWith("--with " + source);
+    assertThat(run.path("replay").asString()).endsWith("--with " + source);
     assertThat(replay(run, 0, directory.resolve("again")).path("identical").asBoolean()).isTrue();
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +17,7 @@ import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** {@code adn chaos join} among three ordinary validators. */
 @Tag("full")
@@ -60,8 +60,8 @@ class ChaosJoinIT {
       assertThat(joining.exitCode()).as(joining.err() + joining.out()).isEqualTo(ExitCode.DONE);
       JsonNode result = Json.parse(joining.out());
       assertThat(result.path("fired").path("equivocate-votes").asLong()).isPositive();
-      assertThat(Path.of(result.path("report").asText())).isNotEmptyFile();
-      assertThat(Joining.chaos("replay", result.path("directory").asText(), "--check-only"))
+      assertThat(Path.of(result.path("report").asString())).isNotEmptyFile();
+      assertThat(Joining.chaos("replay", result.path("directory").asString(), "--check-only"))
           .extracting(Joining::exitCode)
           .isEqualTo(ExitCode.DONE);
       await().atMost(PATIENCE).until(() -> others.stream().anyMatch(ChaosJoinIT::hasEvidence));

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +13,7 @@ import org.alphadelta.chaos.ChaosMain;
 import org.alphadelta.cli.Cli;
 import org.alphadelta.node.api.json.Json;
 import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
 
 /** Types {@code adn chaos} commands in this process, and builds a jar as a user would. */
 final class ChaosTerminal {

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -28,6 +27,7 @@ import org.alphadelta.node.api.json.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The scenarios here have a signer and no operators, so they run in the quick engine simulator. */
 class CheckCommandTest {
@@ -62,17 +62,17 @@ class CheckCommandTest {
             "--out",
             out);
     String evidence =
-        all.path("properties").findValues("evidence").getFirst().path(1).asText().strip();
+        all.path("properties").findValues("evidence").getFirst().path(1).asString().strip();
 
     assertThat(evidence).matches("signature [0-9a-f]{128}");
     assertThat(all.path("runs"))
-        .extracting(run -> run.path("verdict").asText())
+        .extracting(run -> run.path("verdict").asString())
         .containsExactly("valid", "invalid");
-    assertThat(all.path("not_run").findValuesAsText("scenario")).containsExactly("late");
+    assertThat(all.path("not_run").findValuesAsString("scenario")).containsExactly("late");
     assertThat(out.toFile().list())
         .containsExactlyInAnyOrder("bad-engine-seed1", "junit.xml", "result.json");
     assertThat(out.resolve("junit.xml")).content().contains("good.engine", evidence, "late.engine");
-    assertThat(Path.of(all.path("report").asText())).content().contains(evidence);
+    assertThat(Path.of(all.path("report").asString())).content().contains(evidence);
     assertThat(terminal.type("show", out).out())
         .containsSubsequence(
             evidence,
@@ -80,7 +80,7 @@ class CheckCommandTest {
             "valid",
             "bad",
             "INVALID",
-            all.path("replay").asText(),
+            all.path("replay").asString(),
             "late",
             "not run")
         .doesNotContain(" ok ");
@@ -118,7 +118,7 @@ class CheckCommandTest {
         .isSortedAccordingTo(Comparator.reverseOrder());
     assertThat(CheckSet.jobs(ChaosCatalog.builtIn(), CheckSet.all()))
         .allMatch(job -> job.mode() != Mode.REAL);
-    terminal.type("show", "check/" + scenarios.at("/0/name").asText()).exitsWith(0);
+    terminal.type("show", "check/" + scenarios.at("/0/name").asString()).exitsWith(0);
     terminal.type("check", "no-such-scenario").isRefused(ExitCode.USAGE, "--list");
   }
 

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import tools.jackson.databind.JsonNode;
 
 /** A user's operation fails, and the user looks for the cause. */
 @NotInMainnetBuild
@@ -71,7 +71,7 @@ class ExplainedFailureIT {
 
     assertThat(diagnosis.path("operation").asInt()).isOne();
     assertThat(diagnosis.at("/command/output").toString()).contains("--no-such-option");
-    assertThat(diagnosis.at("/nodes/0").findValuesAsText("code")).contains("chain-stalled");
+    assertThat(diagnosis.at("/nodes/0").findValuesAsString("code")).contains("chain-stalled");
     assertThat(terminal.type("show", run, "--details").out())
         .containsSubsequence("doubt", "--no-such-option", "chain-stalled", "Operations");
     assertThat(run.resolve("report.html"))

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class SearchCommandsTest {
   private static final String QUIET =
@@ -48,21 +48,21 @@ class SearchCommandsTest {
         terminal.json(
             ExitCode.DONE, "shrink", noisy, "--on", "engine", "--out", directory.resolve("a"));
 
-    assertThat(shrunk.path("rules").findValuesAsText("does"))
+    assertThat(shrunk.path("rules").findValuesAsString("does"))
         .hasSizeBetween(2, 3)
         .allMatch(does -> does.startsWith("equivocate-"));
     JsonNode again =
         terminal.json(
             ExitCode.NO,
             "run",
-            shrunk.path("smallest").asText(),
+            shrunk.path("smallest").asString(),
             "--no-shrink",
             "--on",
             "engine",
             "--out",
             directory.resolve("b"));
     assertThat(again.path("summary")).isEqualTo(shrunk.path("summary"));
-    assertThat(again.path("culprits")).extracting(JsonNode::asText).containsExactly("v3", "v4");
+    assertThat(again.path("culprits")).extracting(JsonNode::asString).containsExactly("v3", "v4");
   }
 
   @Test
@@ -99,12 +99,12 @@ class SearchCommandsTest {
     assertThat(found.at("/explored/seed"))
         .as("each search draws a seed")
         .isNotEqualTo(none.at("/explored/seed"));
-    assertThat(Path.of(found.path("report").asText())).exists();
+    assertThat(Path.of(found.path("report").asString())).exists();
     assertThat(found.at("/explored/valid_in_a_row").asInt(-1)).isZero();
     assertThat(none.at("/explored/valid_in_a_row").asInt()).isOne();
     assertThat(none.properties())
         .extracting(Map.Entry::getKey)
-        .containsExactlyInAnyOrderElementsOf(found::fieldNames);
+        .containsExactlyInAnyOrderElementsOf(found.propertyNames());
     terminal.type("explore", "--for", "10").exitsWith(ExitCode.USAGE);
   }
 

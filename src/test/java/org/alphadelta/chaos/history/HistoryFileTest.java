@@ -7,10 +7,6 @@ import static org.alphadelta.chaos.check.HandMadeRun.prevote;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +48,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class HistoryFileTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -280,8 +280,8 @@ class HistoryFileTest {
 
   private static int prevoteOf(String voter, List<String> lines) {
     return IntStream.range(0, lines.size())
-        .filter(i -> parse(lines.get(i)).at("/transmission/kind").asText().equals("prevote"))
-        .filter(i -> parse(lines.get(i)).at("/transmission/from").asText().equals(voter))
+        .filter(i -> parse(lines.get(i)).at("/transmission/kind").asString().equals("prevote"))
+        .filter(i -> parse(lines.get(i)).at("/transmission/from").asString().equals(voter))
         .findFirst()
         .orElseThrow();
   }

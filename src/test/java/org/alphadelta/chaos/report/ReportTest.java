@@ -2,8 +2,6 @@ package org.alphadelta.chaos.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,8 @@ import org.alphadelta.chaos.scenario.Mode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 @Tag("slow")
 class ReportTest {
@@ -55,6 +55,6 @@ class ReportTest {
     assertThat(trace.findValues("flow_out"))
         .isNotEmpty()
         .hasSameSizeAs(trace.findValues("flow_in"));
-    assertThat(trace.findValuesAsText("name")).contains("v1", "drop", "height 5, round 0");
+    assertThat(trace.findValuesAsString("name")).contains("v1", "drop", "height 5, round 0");
   }
 }

@@ -223,7 +223,7 @@ class ChaosRunTest {
             new Result(Verdict.VALID, "", List.of(idle), List.of()),
             Optional.empty(),
             "");
-    assertThat(run.toJson().at("/properties/0/verdict").asText()).isEqualTo("not-checked");
+    assertThat(run.toJson().at("/properties/0/verdict").asString()).isEqualTo("not-checked");
     assertThat(ResultText.lines(run.toJson(), true))
         .anyMatch(line -> line.matches(" *not checked.*agreement"));
     assertThat(JunitFile.of(List.of(run))).contains("skipped=\"1\"", "\"agreement\"><skipped");

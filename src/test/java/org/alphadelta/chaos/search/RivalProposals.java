@@ -99,7 +99,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
         .terminal()
         .adn("proposal %s --home %s", List.of(change), scene.node("v2").home())
         .findPath("change_id")
-        .asText();
+        .asString();
   }
 
   private static Terminal.Outcome vote(Scene scene, String node, String id) {
@@ -129,7 +129,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
                 "upgrade propose --yes --activation-height %s --home %s",
                 scene.height(ChainName.ALPHA) + 50, home)
             .findPath("proposal_id")
-            .asText());
+            .asString());
   }
 
   private static void electAbsentNewcomer(Scene scene) {

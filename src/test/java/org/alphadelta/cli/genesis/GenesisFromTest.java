@@ -2,7 +2,6 @@ package org.alphadelta.cli.genesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests {@code adn genesis create --from} on chains of which no two parameters are equal. */
 @Tag("slow")
@@ -123,7 +123,7 @@ class GenesisFromTest {
     assertThat(created().id().generation()).isZero();
     assertThat(created().alpha().header().inheritsAccounts()).isTrue();
     assertThat(made.at("/changes/differences"))
-        .extracting(JsonNode::asText)
+        .extracting(JsonNode::asString)
         .containsExactly("network", "members", "member", "delta.transfer_fee");
   }
 

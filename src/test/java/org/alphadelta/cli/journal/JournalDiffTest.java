@@ -2,7 +2,6 @@ package org.alphadelta.cli.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.governor.GovernorEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests which differences between two journals count as contradictions. */
 class JournalDiffTest {
@@ -73,8 +73,8 @@ class JournalDiffTest {
         .contains(yes + " voted yes", no + " voted no");
     JsonNode votes =
         new Cli().run("journal", "diff", yes, no, "-o", "json").json().path("own_votes");
-    assertThat(votes.findValuesAsText("a")).containsExactly("yes");
-    assertThat(votes.findValuesAsText("b")).containsExactly("no");
+    assertThat(votes.findValuesAsString("a")).containsExactly("yes");
+    assertThat(votes.findValuesAsString("b")).containsExactly("no");
     assertThat(new Cli().run("journal", "diff", no, no, "-o", "json").json().path("own_votes"))
         .isEmpty();
   }

@@ -12,10 +12,6 @@ import static org.alphadelta.protocol.ledger.SplitChains.PROPOSAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Collections2;
 import com.google.common.collect.Iterables;
 import java.io.ByteArrayInputStream;
@@ -74,6 +70,10 @@ import org.alphadelta.protocol.ledger.tree.StateKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Responses about a chain pair on which one validator has remained after an upgrade. */
 class ProofCommandTest {
@@ -160,7 +160,7 @@ class ProofCommandTest {
         .contains(ACCOUNT + " is present at height " + LATEST, "value.balance 1250", "1 of 4");
     assertThat(verify(answers(4, NOBODY)).exitsWith(0).out()).contains("absent at height 4");
     JsonNode report = Json.parse(verify(answers(LATEST, APPROVED), "-o", "json").out());
-    assertThat(report.at("/value/status").asText()).isEqualTo("approved");
+    assertThat(report.at("/value/status").asString()).isEqualTo("approved");
     assertThat(report.path("height").asInt()).isEqualTo(LATEST);
   }
 
@@ -476,7 +476,7 @@ class ProofCommandTest {
     List<JsonNode> all = new ArrayList<>();
     for (JsonPointer at : scalars(JsonPointer.empty(), response).toList()) {
       JsonNode copy = response.deepCopy();
-      String other = response.at(at).asText() + "00";
+      String other = response.at(at).asString() + "00";
       if (copy.at(at.head()) instanceof ArrayNode list) {
         list.set(at.last().getMatchingIndex(), other);
       } else {

@@ -2,7 +2,6 @@ package org.alphadelta.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the signer commands on intact and damaged homes. */
 @Tag("slow")
@@ -117,12 +117,12 @@ class SignerCommandTest {
       JsonNode states = json.json().path("sign_states");
       assertThat(states).hasSize(2);
       JsonNode alpha =
-          states.get(0).path("chain").asText().equals("alpha") ? states.get(0) : states.get(1);
+          states.get(0).path("chain").asString().equals("alpha") ? states.get(0) : states.get(1);
       assertThat(alpha.path("watermark").toString())
           .isEqualTo("{\"height\":\"12\",\"round\":1,\"step\":\"prevote\"}");
-      assertThat(alpha.path("value").asText()).isEqualTo(VALUE.hex());
+      assertThat(alpha.path("value").asString()).isEqualTo(VALUE.hex());
       assertThat(alpha.path("last_height").isNull()).isTrue();
-      assertThat(json.json().path("owner").asText()).isEqualTo("home");
+      assertThat(json.json().path("owner").asString()).isEqualTo("home");
     }
     assertThat(signing()).isEqualTo(before);
   }
@@ -156,7 +156,7 @@ class SignerCommandTest {
 
     assertThat(cli.run("signer", "status", "--home", home).out() + json.out())
         .doesNotContain("922337");
-    assertThat(json.json().path("sign_states").findValuesAsText("barred"))
+    assertThat(json.json().path("sign_states").findValuesAsString("barred"))
         .containsExactlyInAnyOrder("recovered-later", "stopped", "null");
   }
 

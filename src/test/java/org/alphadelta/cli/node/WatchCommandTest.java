@@ -97,7 +97,7 @@ class WatchCommandTest {
   @Test
   void printsOneObjectOnEachLine() {
     serve(head(1) + "\n");
-    assertThat(Json.parse(watch(1, "json").getFirst()).path("topic").asText()).isEqualTo("head");
+    assertThat(Json.parse(watch(1, "json").getFirst()).path("topic").asString()).isEqualTo("head");
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.alphadelta.node.bootstrap.Generations.ONE;
 import static org.alphadelta.node.bootstrap.Generations.RIVAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +58,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests {@code adn proposal show --verify} against a node that serves a real chain, and falsifies
@@ -125,9 +125,9 @@ class ProposalVerifyTest {
     Cli.Outcome json = verify(id, "-o", "json");
     JsonNode changes = json.json().path("changes");
     assertThat(json.errLines().getFirst()).contains(DROPS);
-    assertThat(changes.at("/old/alpha/supply").asText()).isEqualTo("3999");
+    assertThat(changes.at("/old/alpha/supply").asString()).isEqualTo("3999");
     assertThat(changes.at("/old/delta/supply").isNull()).as("another chain's count").isTrue();
-    assertThat(changes.at("/new/delta/supply").asText()).isEqualTo("3000");
+    assertThat(changes.at("/new/delta/supply").asString()).isEqualTo("3000");
     assertThat(changes.at("/new/alpha/accounts").intValue()).isEqualTo(3);
     assertThat(changes.at("/old/members")).hasSize(4);
     assertThat(changes.at("/new/members")).hasSize(3);

@@ -2,7 +2,6 @@ package org.alphadelta.cli.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -39,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Exports from a block store that is open, as it is in a running node. */
 @Tag("slow")
@@ -117,7 +117,7 @@ class AccountExportTest {
 
     assertThat(json.path("height").asLong()).isEqualTo(8);
     assertThat(json.path("accounts")).hasSize(json.path("count").asInt());
-    assertThat(json.path("accounts").findValuesAsText("next_sequence")).contains("4");
+    assertThat(json.path("accounts").findValuesAsString("next_sequence")).contains("4");
     cli.type("account export --home %s --height 1", home).isRefused(3, "adn.state.keep-heights");
     cli.type("account export --home %s --height 9", home).isRefused(4, "height 8");
     cli.type("account export --home %s --chain delta", home).isRefused(4, "delta");

@@ -2,7 +2,6 @@ package org.alphadelta.core.crypto;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
@@ -15,6 +14,7 @@ import org.alphadelta.core.Vectors;
 import org.alphadelta.storage.leveldb.NativeLibrary;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests the verifier against published vectors. Results for edge cases are pinned, because a change
@@ -32,12 +32,12 @@ class Ed25519VectorsTest {
   void agreesWithEveryCaseOfWycheproof() {
     int cases = 0;
     for (JsonNode group : Vectors.json("wycheproof/ed25519_test.json").path("testGroups")) {
-      String key = group.path("publicKey").path("pk").asText();
+      String key = group.path("publicKey").path("pk").asString();
       for (JsonNode test : group.path("tests")) {
         boolean accepted = accepts(key, hex(test, "msg"), hex(test, "sig"));
         assertThat(accepted)
-            .as("case %d: %s", test.path("tcId").asInt(), test.path("comment").asText())
-            .isEqualTo(test.path("result").asText().equals("valid"));
+            .as("case %d: %s", test.path("tcId").asInt(), test.path("comment").asString())
+            .isEqualTo(test.path("result").asString().equals("valid"));
         cases++;
       }
     }
@@ -50,7 +50,7 @@ class Ed25519VectorsTest {
     SortedSet<Integer> validKeys = new TreeSet<>();
     int number = 0;
     for (JsonNode test : Vectors.json("ed25519-speccheck/cases.json")) {
-      String key = test.path("pub_key").asText();
+      String key = test.path("pub_key").asString();
       if (accepts(key, hex(test, "message"), hex(test, "signature"))) {
         accepted.add(number);
       }
@@ -71,8 +71,8 @@ class Ed25519VectorsTest {
     int cases = 0;
     for (JsonNode test : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
       int number = test.path("number").asInt();
-      String key = test.path("key").asText();
-      if (accepts(key, Bytes.utf8(test.path("msg").asText()), hex(test, "sig"))) {
+      String key = test.path("key").asString();
+      if (accepts(key, Bytes.utf8(test.path("msg").asString()), hex(test, "sig"))) {
         accepted.add(number);
       }
       if (Ed25519.isValid(PublicKey.ofHex(key))) {
@@ -93,7 +93,7 @@ class Ed25519VectorsTest {
           flags.contains("\"low_order_A\"")
               || flags.contains("\"low_order_component_A\"")
               || flags.contains("\"non_canonical_A\"");
-      assertThat(Ed25519.isValid(PublicKey.ofHex(test.path("key").asText())))
+      assertThat(Ed25519.isValid(PublicKey.ofHex(test.path("key").asString())))
           .as("case %d %s", test.path("number").asInt(), flags)
           .isEqualTo(!suspect);
     }
@@ -108,8 +108,8 @@ class Ed25519VectorsTest {
     for (JsonNode test : Vectors.json("cctv-ed25519/VALIDATIONVECTORS.json.gz")) {
       String flags = test.path("flags").toString();
       boolean refused = flags.contains("\"low_order_A\"") || flags.contains("non_canonical");
-      Bytes message = Bytes.utf8(test.path("msg").asText());
-      assertThat(accepts(test.path("key").asText(), message, hex(test, "sig")))
+      Bytes message = Bytes.utf8(test.path("msg").asString());
+      assertThat(accepts(test.path("key").asString(), message, hex(test, "sig")))
           .as("case %d %s", test.path("number").asInt(), flags)
           .isEqualTo(!refused);
     }
@@ -133,7 +133,7 @@ class Ed25519VectorsTest {
   }
 
   private static Bytes hex(JsonNode test, String field) {
-    return Bytes.ofHex(test.path(field).asText());
+    return Bytes.ofHex(test.path(field).asString());
   }
 
   /** A signature that is not 64 bytes long cannot be constructed, so it counts as rejected. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.event.KeyValuePair;
+import tools.jackson.databind.JsonNode;
 
 /** Renders events that hold untrusted text. */
 class LogLineTest {
@@ -52,10 +52,10 @@ class LogLineTest {
     assertThat(lines).containsExactly(Printable.escapeLine(lines.getFirst()));
     JsonNode json = Json.parse(lines.getFirst());
     assertThat(List.of("time", "level", "code", "message", "address"))
-        .map(field -> json.path(field).asText())
+        .map(field -> json.path(field).asString())
         .containsExactly(TIME, "WARN", "peer.slow", HOSTILE, HOSTILE);
     assertThat(json.path("height").numberValue()).isEqualTo(7);
-    assertThat(json.path("exception").asText()).contains("Caused by: java.io.IOException");
+    assertThat(json.path("exception").asString()).contains("Caused by: java.io.IOException");
   }
 
   @Test

@@ -97,7 +97,7 @@ class AccountHistoryTest {
             "--cursor now",
             "--cursor genesis",
             "--chain delta",
-            "--cursor " + Json.parse(last).path("cursor").asText())) {
+            "--cursor " + Json.parse(last).path("cursor").asString())) {
       assertThat(entries(verified(options).exitsWith(0)))
           .isNotEmpty()
           .isEqualTo(entries(new Cli().type(command(options))));
@@ -117,7 +117,7 @@ class AccountHistoryTest {
   }
 
   private static List<String> cursors(Cli.Outcome outcome) {
-    return outcome.out().lines().map(line -> Json.parse(line).path("cursor").asText()).toList();
+    return outcome.out().lines().map(line -> Json.parse(line).path("cursor").asString()).toList();
   }
 
   private void replaceNode(Path directory, Retention retention) {

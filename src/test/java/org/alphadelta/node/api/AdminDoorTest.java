@@ -81,7 +81,7 @@ class AdminDoorTest {
       refused += isAllowed ? 0 : 1;
     }
     assertThat(json(servers.send(as(OWNER, "/tokens"))).path("tokens"))
-        .filteredOn(one -> one.path("name").asText().equals(scope))
+        .filteredOn(one -> one.path("name").asString().equals(scope))
         .extracting(one -> one.path("out_of_scope").asInt())
         .containsExactly(refused);
   }
@@ -281,7 +281,7 @@ class AdminDoorTest {
   private static String create(String name, String terms) {
     return json(post(OWNER, "/tokens", "{\"name\":\"" + name + "\"" + terms + "}"))
         .get("token")
-        .asText();
+        .asString();
   }
 
   private static HttpRequest.Builder as(String token, String path) {

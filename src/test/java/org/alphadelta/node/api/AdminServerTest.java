@@ -4,7 +4,6 @@ import static org.alphadelta.node.api.LoopbackServers.problem;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class AdminServerTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
@@ -52,7 +52,7 @@ class AdminServerTest {
     HttpResponse<String> answer = servers.send(request);
     assertThat(answer.statusCode()).isEqualTo(401);
     assertThat(answer.headers().firstValue("WWW-Authenticate")).hasValue("Bearer");
-    assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("no-token");
+    assertThat(LoopbackServers.json(answer).path("code").asString()).isEqualTo("no-token");
     assertThat(servers.node.commands).isEmpty();
   }
 
@@ -61,7 +61,7 @@ class AdminServerTest {
     String token =
         LoopbackServers.json(servers.postAdmin("/v1/admin/tokens", "{\"name\":\"bob\"}"))
             .path("token")
-            .asText();
+            .asString();
     HttpRequest.Builder asBob =
         servers
             .authorized("/v1/admin/tokens")
@@ -234,8 +234,8 @@ class AdminServerTest {
     HttpResponse<String> answer = servers.postAdmin("/v1/admin/votes", vote("yes"));
     JsonNode problem = problem(answer, status, code);
 
-    assertThat(problem.path("actual").asText()).isEqualTo("what is");
-    assertThat(problem.path("expected").asText()).isEqualTo("what should be");
+    assertThat(problem.path("actual").asString()).isEqualTo("what is");
+    assertThat(problem.path("expected").asString()).isEqualTo("what should be");
   }
 
   @Test
@@ -247,7 +247,7 @@ class AdminServerTest {
     assertThat(records)
         .allSatisfy(
             hex ->
-                assertThat(JournalRecord.CODEC.decode(Bytes.ofHex(hex.asText())).toOptional())
+                assertThat(JournalRecord.CODEC.decode(Bytes.ofHex(hex.asString())).toOptional())
                     .hasValueSatisfying(r -> assertThat(r.link()).isEqualTo(r.expectedLink())));
   }
 

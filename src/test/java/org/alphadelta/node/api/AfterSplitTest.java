@@ -2,7 +2,6 @@ package org.alphadelta.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Every answer about an old chain says what does not count. See also {@link EventTopicsTest}. */
 class AfterSplitTest {
@@ -51,7 +51,7 @@ class AfterSplitTest {
     for (ChainKind kind : ChainKind.values()) {
       for (boolean pruned : List.of(false, true)) {
         JsonNode found = get(kind, "transaction/" + serve(kind, pruned).lateTransfer().id().hex());
-        assertThat(found.path("status").asText()).isEqualTo("after-split");
+        assertThat(found.path("status").asString()).isEqualTo("after-split");
         assertThat(found.has("transaction")).isEqualTo(!pruned);
       }
     }
@@ -71,7 +71,7 @@ class AfterSplitTest {
           .map(block -> block.has(MARK))
           .containsExactly(true, false);
       assertThat(get(kind, "transactions").findParents(MARK))
-          .map(one -> one.path("id").asText())
+          .map(one -> one.path("id").asString())
           .containsExactly(view.lateTransfer().id().hex());
     }
   }
@@ -101,7 +101,7 @@ class AfterSplitTest {
         List.of("/network/alpha/transaction/", "/network/alpha/block/", "/v1/search?q=")) {
       var answer = servers.get(route + id.hex());
       assertThat(answer.statusCode()).as(route).isEqualTo(503);
-      assertThat(LoopbackServers.json(answer).path("code").asText()).isEqualTo("index-building");
+      assertThat(LoopbackServers.json(answer).path("code").asString()).isEqualTo("index-building");
       Hash known = route.contains("block") ? view.headHash() : view.lateTransfer().id();
       assertThat(servers.get(route + known.hex()).statusCode()).as(route).isEqualTo(200);
     }
@@ -147,7 +147,7 @@ class AfterSplitTest {
     servers.node.standings.put(ChainKind.ALPHA, ChainStanding.LEFT);
     try {
       assertThat(LoopbackServers.json(servers.post(path, "application/json", body)).path("results"))
-          .map(result -> result.at("/problem/code").asText())
+          .map(result -> result.at("/problem/code").asString())
           .containsExactly("", "left-behind", "");
       assertThat(
               LoopbackServers.json(

@@ -1,10 +1,8 @@
 package org.alphadelta.node.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +20,8 @@ import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.ledger.pool.Source;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Validates responses against the OpenAPI document of one port. Unknown keys are errors too. */
 public final class ApiSchemas {
@@ -33,7 +33,7 @@ public final class ApiSchemas {
 
   final List<HttpOperation> operations;
   final ObjectNode document;
-  private final Map<JsonNode, JsonSchema> compiled = new ConcurrentHashMap<>();
+  private final Map<JsonNode, Schema> compiled = new ConcurrentHashMap<>();
 
   private ApiSchemas(List<HttpOperation> operations) {
     this.operations = operations;
@@ -99,11 +99,11 @@ public final class ApiSchemas {
         .toList();
   }
 
-  private JsonSchema compile(JsonNode schema) {
-    ObjectNode root = schema.deepCopy();
+  private Schema compile(JsonNode schema) {
+    ObjectNode root = schema.deepCopy().asObject();
     root.set("components", document.path("components").deepCopy());
     forbidUnknownKeys(root);
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(root);
+    return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(root);
   }
 
   /** A part of an {@code allOf} stays open, because the other parts add keys to it. */

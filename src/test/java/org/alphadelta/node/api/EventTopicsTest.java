@@ -2,7 +2,6 @@ package org.alphadelta.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -40,6 +39,7 @@ import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.Scope;
 import org.alphadelta.protocol.wire.Wanted;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The topics of the event stream, batch by batch and without sockets. */
 class EventTopicsTest {
@@ -57,7 +57,7 @@ class EventTopicsTest {
 
   private record Event(String type, String id, JsonNode data) {
     String text(String field) {
-      return data.path(field).asText();
+      return data.path(field).asString();
     }
 
     /** Returns "g0 3" for the head of height 3 in generation 0. */

@@ -284,7 +284,7 @@ class FeedTest {
     assertThat(found.proof()).isEqualTo(transfers.get(7).proof());
     assertThat(whole.client.getIfFound(path + "&generation=2")).isEmpty();
     Hash late = FIRST.blocks(ALPHA).getLast().block().transactions().getFirst().id();
-    assertThat(whole.client.get("/network/alpha/transaction/" + late).path("status").asText())
+    assertThat(whole.client.get("/network/alpha/transaction/" + late).path("status").asString())
         .isEqualTo("after-split");
   }
 

@@ -3,10 +3,6 @@ package org.alphadelta.node.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -31,6 +27,10 @@ import java.util.stream.Stream;
 import org.alphadelta.node.api.http.EventStream;
 import org.alphadelta.node.api.http.HttpOperation;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * A client that {@code .ci/clients} has generated. It reaches the node through a relay, so that the
@@ -133,8 +133,8 @@ public final class GeneratedClient implements AutoCloseable {
     }
     // A generated method takes an optional header like one more query parameter.
     for (JsonNode parameter : port.described(operation).path("parameters")) {
-      if (parameter.path("in").asText().equals("header")) {
-        query.addObject().put("name", parameter.path("name").asText()).putNull("value");
+      if (parameter.path("in").asString().equals("header")) {
+        query.addObject().put("name", parameter.path("name").asString()).putNull("value");
       }
     }
     relayed.set(null);
@@ -146,7 +146,7 @@ public final class GeneratedClient implements AutoCloseable {
       boolean isJson = raw.headers().firstValue("Content-Type").orElseThrow().contains("json");
       compare(
           target.toString(),
-          isJson ? Json.parse(raw.body()) : new TextNode(raw.body()),
+          isJson ? Json.parse(raw.body()) : new StringNode(raw.body()),
           value.get());
       if (status < 300) {
         succeeded.add(operation);

@@ -3,7 +3,6 @@ package org.alphadelta.node.api;
 import static org.alphadelta.protocol.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -13,6 +12,7 @@ import org.alphadelta.node.metrics.RecentVotes;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 class HistoryRoutesTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
@@ -23,10 +23,11 @@ class HistoryRoutesTest {
   @Test
   void pagesThroughTheBlocksFromTheNewest() {
     JsonNode first = servers.getJson("/network/alpha/blocks?limit=2");
-    assertThat(first.path("blocks").findValuesAsText("height")).containsExactly("3", "2");
+    assertThat(first.path("blocks").findValuesAsString("height")).containsExactly("3", "2");
 
-    JsonNode last = servers.getJson("/network/alpha/blocks?before=" + first.path("next").asText());
-    assertThat(last.path("blocks").findValuesAsText("height")).containsExactly("1");
+    JsonNode last =
+        servers.getJson("/network/alpha/blocks?before=" + first.path("next").asString());
+    assertThat(last.path("blocks").findValuesAsString("height")).containsExactly("1");
     assertThat(last.path("next").isNull()).isTrue();
     assertThat(last.path("pruned").asBoolean()).isFalse();
     LoopbackServers.problem(servers.get("/network/alpha/blocks?limit=101"), 400, "malformed-limit");
@@ -45,8 +46,8 @@ class HistoryRoutesTest {
   @Test
   void provesABlockUnderALaterOne() {
     String route = "/network/alpha/block/1/proof";
-    assertThat(servers.getJson(route).path("under").asText()).isEqualTo("3");
-    assertThat(servers.getJson(route + "?under=2").path("canonical").asText())
+    assertThat(servers.getJson(route).path("under").asString()).isEqualTo("3");
+    assertThat(servers.getJson(route + "?under=2").path("canonical").asString())
         .isEqualTo(TestChains.prove(world.alpha, 1, 2).canonical().hex());
     LoopbackServers.problem(servers.get(route + "?under=1"), 400, "malformed-under");
     LoopbackServers.problem(servers.get(route + "?under=4"), 404, "unknown-height");
@@ -58,7 +59,7 @@ class HistoryRoutesTest {
     try (LoopbackServers late = new LoopbackServers()) {
       late.node.hasCaughtUp = true;
       JsonNode block = late.getJson("/network/alpha/block/1");
-      String id = block.at("/transactions/0/id").asText();
+      String id = block.at("/transactions/0/id").asString();
       JsonNode proof =
           late.getJson("/network/alpha/transaction/" + id + "?proof=true").path("proof");
       JsonNode list = late.getJson("/network/alpha/blocks").path("blocks");
@@ -67,20 +68,20 @@ class HistoryRoutesTest {
           .allMatch(one -> one.has("header") && !one.has("certificate"));
       assertThat(list).hasSize(3);
       assertThat(list.findValues("signatures")).hasSize(1);
-      assertThat(late.getJson("/network/alpha/transactions").findValuesAsText("id")).hasSize(4);
+      assertThat(late.getJson("/network/alpha/transactions").findValuesAsString("id")).hasSize(4);
     }
   }
 
   @Test
   void listsTheTransactionsOfAllBlocks() {
-    assertThat(servers.getJson("/network/alpha/transactions").findValuesAsText("id")).hasSize(4);
+    assertThat(servers.getJson("/network/alpha/transactions").findValuesAsString("id")).hasSize(4);
   }
 
   @Test
   void aPageOfLargeBlocksEndsEarly() {
     try (LoopbackServers large = chainOf(1, 6, 2000)) {
       JsonNode page = large.getJson("/network/alpha/blocks");
-      assertThat(page.path("next").asText()).isEqualTo("5");
+      assertThat(page.path("next").asString()).isEqualTo("5");
       assertThat(reads).hasValueLessThanOrEqualTo(2);
     }
   }
@@ -90,7 +91,7 @@ class HistoryRoutesTest {
     try (LoopbackServers pruned = chainOf(5, 6, 0)) {
       JsonNode page = pruned.getJson("/network/alpha/blocks");
 
-      assertThat(page.path("blocks").findValuesAsText("height")).containsExactly("6", "5");
+      assertThat(page.path("blocks").findValuesAsString("height")).containsExactly("6", "5");
       assertThat(page.path("pruned").asBoolean()).isTrue();
     }
   }
@@ -104,9 +105,9 @@ class HistoryRoutesTest {
 
   private static String marks(int validator) {
     JsonNode rows = servers.getJson("/network/alpha/signatures").path("validators");
-    return rows.get(rows.findValuesAsText("address").indexOf(address(validator)))
+    return rows.get(rows.findValuesAsString("address").indexOf(address(validator)))
         .path("marks")
-        .asText();
+        .asString();
   }
 
   private static String address(int validator) {

@@ -2,8 +2,6 @@ package org.alphadelta.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -18,6 +16,8 @@ import org.alphadelta.node.api.http.HttpServer;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Both ports of a {@link FakeNode} on loopback, with a client for them. As a JUnit extension, it
@@ -79,7 +79,7 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
   /** Asserts the status and the code of a problem, and returns its details. */
   static JsonNode problem(HttpResponse<String> answer, int status, String code) {
     assertThat(answer.statusCode()).isEqualTo(status);
-    assertThat(json(answer).path("code").asText()).isEqualTo(code);
+    assertThat(json(answer).path("code").asString()).isEqualTo(code);
     return json(answer);
   }
 
@@ -106,11 +106,7 @@ final class LoopbackServers implements AutoCloseable, AfterEachCallback, AfterAl
   }
 
   static JsonNode json(HttpResponse<String> answer) {
-    try {
-      return JSON.readTree(answer.body());
-    } catch (IOException e) {
-      throw new IllegalStateException(answer.body(), e);
-    }
+    return JSON.readTree(answer.body());
   }
 
   @Override

@@ -2,7 +2,6 @@ package org.alphadelta.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.node.health.ClusterHealth;
@@ -11,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class MachineReadinessTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
@@ -37,7 +37,7 @@ class MachineReadinessTest {
 
   private static Optional<Boolean> findMachineCheck(String target) {
     for (JsonNode check : LoopbackServers.json(servers.get(target)).path("checks")) {
-      if (check.path("name").asText().equals("machine")) {
+      if (check.path("name").asString().equals("machine")) {
         return Optional.of(check.path("ok").asBoolean());
       }
     }

@@ -2,7 +2,6 @@ package org.alphadelta.node.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class OpenApiTest {
   /** In a generated Java class, a field with such a name hides a package or a method. */
@@ -37,25 +37,25 @@ class OpenApiTest {
         .allMatch(name -> name.matches("[A-Z][A-Za-z]+"), "is not numbered after a clash");
     assertThat(document.findValues("x-enum-varnames").stream().flatMap(JsonNode::valueStream))
         .doesNotHaveDuplicates()
-        .noneMatch(constant -> document.at("/components/schemas").has(constant.asText()));
+        .noneMatch(constant -> document.at("/components/schemas").has(constant.asString()));
     checkForms(document, document);
   }
 
   private static void checkForms(JsonNode document, JsonNode schema) {
     if (schema.path("type").toString().matches("\\[?\"integer\".*")) {
-      assertThat(schema.path("format").asText()).as("%s", schema).isIn("int32", "int64");
+      assertThat(schema.path("format").asString()).as("%s", schema).isIn("int32", "int64");
     }
     if (schema.has("const") || schema.has("enum")) {
-      assertThat(schema.path("type").asText()).as("%s", schema).isEqualTo("string");
+      assertThat(schema.path("type").asString()).as("%s", schema).isEqualTo("string");
     }
     if (schema.has("anyOf")) {
       assertThat(schema.path("anyOf")).hasSize(2).contains(Json.parse("{\"type\":\"null\"}"));
     }
     for (JsonNode choice : schema.path("oneOf")) {
-      JsonNode variant = document.at(choice.path("$ref").asText().substring(1));
-      String tag = variant.at("/properties/type/enum/0").asText();
+      JsonNode variant = document.at(choice.path("$ref").asString().substring(1));
+      String tag = variant.at("/properties/type/enum/0").asString();
       assertThat(schema.at("/discriminator/mapping").path(tag)).isEqualTo(choice.path("$ref"));
-      assertThat(variant.path("required")).noneMatch(key -> key.asText().equals("type"));
+      assertThat(variant.path("required")).noneMatch(key -> key.asString().equals("type"));
     }
     assertThat(schema.has("type") && schema.has("pattern")).as("%s", schema).isFalse();
     assertThat(RESERVED_KEYS).noneMatch(schema.path("properties")::has);
@@ -66,7 +66,7 @@ class OpenApiTest {
   void aBlocksTimeHas64Bits() {
     JsonNode header = ApiSchemas.PUBLIC.document.at("/components/schemas/Header/properties");
 
-    assertThat(header.at("/time_millis/format").asText()).isEqualTo("int64");
+    assertThat(header.at("/time_millis/format").asString()).isEqualTo("int64");
   }
 
   /** Also writes the documents that {@code .ci/openapi} checks. */
@@ -77,13 +77,13 @@ class OpenApiTest {
     Path directory = Files.createDirectories(Path.of("target/openapi"));
     Files.writeString(directory.resolve(name + ".json"), port.document.toPrettyString());
 
-    assertThat(port.document.findValuesAsText("operationId"))
+    assertThat(port.document.findValuesAsString("operationId"))
         .hasSameSizeAs(port.operations)
         .doesNotHaveDuplicates()
         .doesNotContain("");
     for (HttpOperation operation : port.operations) {
       JsonNode described = port.described(operation);
-      assertThat(described.path("summary").asText()).isEqualTo(operation.summary());
+      assertThat(described.path("summary").asString()).isEqualTo(operation.summary());
       int prefer = operation.contract().id().startsWith("broadcast") ? 1 : 0;
       assertThat(described.path("parameters").size())
           .isEqualTo(operation.pathParams().size() + operation.queries().size() + prefer);

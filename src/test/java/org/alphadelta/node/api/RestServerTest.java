@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,6 +46,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class RestServerTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
@@ -97,8 +97,8 @@ class RestServerTest {
     JsonNode problem = problem(answer, status, code);
     assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/problem+json");
     assertThat(problem.path("status").asInt()).isEqualTo(status);
-    assertThat(problem.path("actual").isTextual()).isTrue();
-    assertThat(problem.path("expected").isTextual()).isTrue();
+    assertThat(problem.path("actual").isString()).isTrue();
+    assertThat(problem.path("expected").isString()).isTrue();
   }
 
   @ParameterizedTest
@@ -127,14 +127,14 @@ class RestServerTest {
             new TransactionFate.Dropped(gone, DropReasons.EXPIRED),
             new TransactionFate.Dropped(landed, DropReasons.EXPIRED));
 
-    assertThat(lookup(waiting).path("status").asText()).isEqualTo("pending");
-    assertThat(lookup(gone).path("status").asText()).isEqualTo("dropped");
-    assertThat(lookup(gone).at("/dropped/reason").asText()).isEqualTo("expired");
-    assertThat(lookup(gone).at("/dropped/scope").asText()).isEqualTo("this-node");
+    assertThat(lookup(waiting).path("status").asString()).isEqualTo("pending");
+    assertThat(lookup(gone).path("status").asString()).isEqualTo("dropped");
+    assertThat(lookup(gone).at("/dropped/reason").asString()).isEqualTo("expired");
+    assertThat(lookup(gone).at("/dropped/scope").asString()).isEqualTo("this-node");
     JsonNode included = lookup(landed);
-    assertThat(included.path("status").asText()).as("the chain decides").isEqualTo("included");
+    assertThat(included.path("status").asString()).as("the chain decides").isEqualTo("included");
     servers.node.pruned = true;
-    assertThat(lookup(landed).path("status").asText()).isEqualTo("pruned");
+    assertThat(lookup(landed).path("status").asString()).isEqualTo("pruned");
     assertThat(lookup(landed).get("height")).isEqualTo(included.get("height"));
   }
 
@@ -221,7 +221,7 @@ class RestServerTest {
   void findsABlockByItsHash() {
     String hash = world.alpha.get(1).block().hash().hex();
     JsonNode block = servers.getJson("/network/alpha/block/" + hash);
-    assertThat(block.path("header").path("height").asText()).isEqualTo("2");
+    assertThat(block.path("header").path("height").asString()).isEqualTo("2");
   }
 
   @Test
@@ -243,12 +243,12 @@ class RestServerTest {
             "/network/program/credits.alpha/mapping/account/" + address + "?proof=true");
     JsonNode proof = answer.path("proof");
     StateProof proven =
-        StateProof.CODEC.decode(Bytes.ofHex(proof.path("canonical").asText())).orThrow();
-    Hash root = Hash.ofHex(proof.path("state_root").asText());
+        StateProof.CODEC.decode(Bytes.ofHex(proof.path("canonical").asString())).orThrow();
+    Hash root = Hash.ofHex(proof.path("state_root").asString());
     assertThat(root).isEqualTo(world.state(ChainKind.ALPHA).root());
     assertThat(proven.verify(root)).isTrue();
     assertThat(proven.at().key()).isEqualTo(address);
-    assertThat(answer.path("value").path("balance").asText()).isEqualTo("999740");
+    assertThat(answer.path("value").path("balance").asString()).isEqualTo("999740");
   }
 
   @Test
@@ -259,7 +259,7 @@ class RestServerTest {
     JsonNode answer = servers.getJson(target + "?proof=true");
     StateProof proof =
         StateProof.CODEC
-            .decode(Bytes.ofHex(answer.path("proof").path("canonical").asText()))
+            .decode(Bytes.ofHex(answer.path("proof").path("canonical").asString()))
             .orThrow();
     assertThat(answer.path("value").isNull()).isTrue();
     assertThat(proof.at().key()).isEqualTo(unused);
@@ -275,8 +275,8 @@ class RestServerTest {
             .getJson("/network/program/credits.alpha/mapping/network_upgrade_proposals/" + id)
             .path("value");
     List<String> fields = new ArrayList<>();
-    value.fieldNames().forEachRemaining(fields::add);
-    ObjectNode proposal = servers.getJson("/v1/proposals/" + id).deepCopy();
+    value.propertyNames().forEach(fields::add);
+    ObjectNode proposal = servers.getJson("/v1/proposals/" + id).deepCopy().asObject();
     assertThat((Object) value).isEqualTo(proposal.put("type", "proposal"));
     assertThat(fields)
         .contains(
@@ -306,10 +306,10 @@ class RestServerTest {
     JsonNode tally = servers.getJson("/v1/proposals/" + id + "/tally");
     assertThat(tally.path("needed").asInt()).isEqualTo(3);
     assertThat(tally.path("missing").asInt()).isEqualTo(1);
-    assertThat(tally.path("tolerates").path("staying").asText()).isEqualTo("none");
-    assertThat(tally.path("tolerates").path("new").asText()).isEqualTo("none");
+    assertThat(tally.path("tolerates").path("staying").asString()).isEqualTo("none");
+    assertThat(tally.path("tolerates").path("new").asString()).isEqualTo("none");
     assertThat(tally.path("rules").size()).isEqualTo(5);
-    assertThat(tally.path("stayers").path(0).path("last_seen").asText()).isEqualTo("3");
+    assertThat(tally.path("stayers").path(0).path("last_seen").asString()).isEqualTo("3");
   }
 
   @Test
@@ -319,7 +319,7 @@ class RestServerTest {
         List.of("/network/genesis", "/network/genesis/hash", "/network/governors")) {
       HttpResponse<String> answer = servers.get(target);
       assertThat(answer.statusCode()).isEqualTo(503);
-      assertThat(LoopbackServers.json(answer).path("actual").asText()).isEqualTo("2 of 3 needed");
+      assertThat(LoopbackServers.json(answer).path("actual").asString()).isEqualTo("2 of 3 needed");
     }
     assertThat(servers.get("/network/alpha/height/latest").statusCode()).isEqualTo(503);
     assertThat(servers.get("/readyz").statusCode()).isEqualTo(503);
@@ -346,7 +346,7 @@ class RestServerTest {
             servers.post(target, "application/json", json.getBytes(StandardCharsets.UTF_8)));
     for (HttpResponse<String> answer : answers) {
       assertThat(answer.statusCode()).isEqualTo(202);
-      assertThat(LoopbackServers.json(answer).path("id").asText()).isEqualTo(transfer.id().hex());
+      assertThat(LoopbackServers.json(answer).path("id").asString()).isEqualTo(transfer.id().hex());
     }
     assertThat(servers.node.commands).hasSize(2).containsOnly("broadcast " + transfer.id());
   }
@@ -363,7 +363,8 @@ class RestServerTest {
                 .header(header, "192.0.2.1")
                 .POST(HttpRequest.BodyPublishers.ofString(json)));
     String id = world.transfer.id().hex();
-    assertThat(LoopbackServers.json(answer).findValuesAsText("id")).containsExactly(id, "null", id);
+    assertThat(LoopbackServers.json(answer).findValuesAsString("id"))
+        .containsExactly(id, "null", id);
     assertThat(LoopbackServers.json(answer).at("/results/1/problem/status").asInt()).isEqualTo(400);
     assertThat(servers.node.commands).hasSize(2).containsOnly(command + " " + world.transfer.id());
   }
@@ -445,7 +446,7 @@ class RestServerTest {
             "application/octet-stream",
             world.transfer.canonical().toArray());
     problem(answer, status, code);
-    assertThat(LoopbackServers.json(answer).path("expected").asText()).isEqualTo("sequence 5");
+    assertThat(LoopbackServers.json(answer).path("expected").asString()).isEqualTo("sequence 5");
   }
 
   @Test
@@ -478,10 +479,10 @@ class RestServerTest {
     String target = "/v1/journal/streams/governor/events";
     JsonNode first = servers.getJson(target + "?limit=1");
     assertThat(first.path("events").size()).isEqualTo(1);
-    assertThat(first.path("next").asText()).isEqualTo("2");
+    assertThat(first.path("next").asString()).isEqualTo("2");
     JsonNode rest = servers.getJson(target + "?from=2");
-    assertThat(rest.path("events").path(0).path("reading").asText()).isEqualTo("known");
-    assertThat(servers.getJson(target + "?from=3").path("next").asText()).isEqualTo("3");
+    assertThat(rest.path("events").path(0).path("reading").asString()).isEqualTo("known");
+    assertThat(servers.getJson(target + "?from=3").path("next").asString()).isEqualTo("3");
   }
 
   @Test

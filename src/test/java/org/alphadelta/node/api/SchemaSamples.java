@@ -1,12 +1,12 @@
 package org.alphadelta.node.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes values for the schemas of an OpenAPI document. They have what one healthy node does not
@@ -17,7 +17,7 @@ record SchemaSamples(JsonNode document) {
 
   List<JsonNode> of(JsonNode schema) {
     if (schema.has("$ref")) {
-      return of(document.at(schema.path("$ref").asText().substring(1)));
+      return of(document.at(schema.path("$ref").asString().substring(1)));
     }
     if (schema.has("enum")) {
       return schema.path("enum").valueStream().toList();
@@ -28,7 +28,7 @@ record SchemaSamples(JsonNode document) {
     }
     JsonNode types = schema.path("type");
     return (types.isArray() ? types.valueStream() : Stream.of(types))
-        .flatMap(type -> of(type.asText(), schema).stream())
+        .flatMap(type -> of(type.asString(), schema).stream())
         .toList();
   }
 
@@ -40,13 +40,14 @@ record SchemaSamples(JsonNode document) {
           List.of(
               NODES.numberNode(0),
               NODES.numberNode(
-                  schema.path("format").asText().equals("int32")
+                  schema.path("format").asString().equals("int32")
                       ? Integer.MAX_VALUE
                       : Long.MAX_VALUE));
       // The first text matches the patterns of hashes, bytes and addresses.
       case "string" ->
           List.of(
-              NODES.textNode(schema.path("then").has("pattern") ? "a1".repeat(32) : "M\u00fcller"));
+              NODES.stringNode(
+                  schema.path("then").has("pattern") ? "a1".repeat(32) : "M\u00fcller"));
       case "array" ->
           List.of(NODES.arrayNode(), NODES.arrayNode().addAll(of(schema.path("items"))));
       case "object" -> objects(schema);
@@ -70,8 +71,8 @@ record SchemaSamples(JsonNode document) {
       }
       objects.add(object);
     }
-    ObjectNode least = objects.getFirst().deepCopy();
-    Stream<String> required = schema.path("required").valueStream().map(JsonNode::asText);
+    ObjectNode least = objects.getFirst().deepCopy().asObject();
+    Stream<String> required = schema.path("required").valueStream().map(JsonNode::asString);
     objects.addFirst(least.retain(Stream.concat(required, Stream.of("type")).toList()));
     return objects.stream().distinct().toList();
   }

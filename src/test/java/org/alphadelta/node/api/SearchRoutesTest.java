@@ -5,7 +5,6 @@ import static org.alphadelta.protocol.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 
 class SearchRoutesTest {
   @RegisterExtension private static final LoopbackServers servers = new LoopbackServers();
@@ -133,9 +133,9 @@ class SearchRoutesTest {
   void anAccountHasOneBalanceForEachChainButNoneUnderAnAddressOfALaterNetwork() {
     JsonNode account = servers.getJson("/v1/accounts/" + new Address(NetworkId.DEVNET, v(6)));
 
-    assertThat(account.path("address").asText()).isEqualTo(address(v(6)).toString());
-    assertThat(account.findValuesAsText("balance")).containsExactly("250", "250");
-    assertThat(account.findValuesAsText("replaced")).containsOnly("false");
+    assertThat(account.path("address").asString()).isEqualTo(address(v(6)).toString());
+    assertThat(account.findValuesAsString("balance")).containsExactly("250", "250");
+    assertThat(account.findValuesAsString("replaced")).containsOnly("false");
     LoopbackServers.problem(
         servers.get("/v1/accounts/" + new Address(NetworkId.MAINNET, v(6))),
         400,
@@ -157,7 +157,7 @@ class SearchRoutesTest {
     return found
         .path("matches")
         .valueStream()
-        .map(one -> one.path("kind").asText() + " " + one.path("id").asText())
+        .map(one -> one.path("kind").asString() + " " + one.path("id").asString())
         .toList();
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.node.api;
 import static org.alphadelta.protocol.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.chaos.engine.SimStore;
@@ -23,6 +22,7 @@ import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.transaction.Payload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import tools.jackson.databind.JsonNode;
 
 /** The node is v1. It sees v1 to v5 in certificates, and a change to remove v5 is open. */
 class ValidatorRoutesTest {
@@ -67,10 +67,10 @@ class ValidatorRoutesTest {
 
     JsonNode rows = servers.getJson("/network/alpha/signatures").path("validators");
 
-    assertThat(rows.findValuesAsText("first_key")).hasSize(4).contains(v(4).hex());
-    assertThat(rows.findValuesAsText("address"))
+    assertThat(rows.findValuesAsString("first_key")).hasSize(4).contains(v(4).hex());
+    assertThat(rows.findValuesAsString("address"))
         .contains(new Address(pair.id().network(), v(5)).toString());
-    assertThat(rows.findValuesAsText("marks")).noneMatch(marks -> marks.contains("-"));
+    assertThat(rows.findValuesAsString("marks")).noneMatch(marks -> marks.contains("-"));
   }
 
   @Test
@@ -79,9 +79,9 @@ class ValidatorRoutesTest {
         servers.getJson("/v1/validators/changes/" + world.change.id()).path("outlook");
 
     assertThat(outlook.path("members").asInt()).isEqualTo(4);
-    assertThat(outlook.path("tolerates").asText()).isEqualTo("1");
+    assertThat(outlook.path("tolerates").asString()).isEqualTo("1");
     assertThat(outlook.path("lapsing_changes")).isEmpty();
-    assertThat(outlook.path("lapsing_upgrades").path(0).asText())
+    assertThat(outlook.path("lapsing_upgrades").path(0).asString())
         .isEqualTo(world.proposal.id().hex());
   }
 
@@ -129,7 +129,7 @@ class ValidatorRoutesTest {
         LoopbackServers.json(
             servers.postAdmin(CHANGES, "{\"kind\":\"remove\",\"validator\":\"dave\"}"));
 
-    assertThat(answer.path("change_id").asText())
+    assertThat(answer.path("change_id").asString())
         .isEqualTo(
             new ValidatorChange.Remove(v(4), Optional.empty())
                 .id(world.chain(ChainKind.ALPHA), v(1), FakeNode.POOLED_SEQUENCE)

@@ -3,7 +3,6 @@ package org.alphadelta.node.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Posts with {@code Prefer: wait} over sockets. The test plays the mempool. */
 @Tag("slow")
@@ -101,7 +101,7 @@ class WaitingPostsTest {
                 watch.recordExit(id, new Exit(Optional.empty(), Optional.of(DropReasons.EXPIRED))));
     JsonNode results = json(read(client)).path("results");
     assertThat(results)
-        .map(one -> one.at("/dropped/reason").asText())
+        .map(one -> one.at("/dropped/reason").asString())
         .containsExactly("expired", "", "expired");
     assertThat(results)
         .map(one -> one.path("height").asLong())

@@ -4,10 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.alphadelta.protocol.governance.Actors.v;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +44,10 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Holds the test vectors of {@code docs/tasks/write-a-wallet.md} against the code, and the example
@@ -89,7 +89,7 @@ class WalletVectorsTest {
     for (MatchResult value : quoted) {
       assertThat(value.group(2).replaceAll("\\s", ""))
           .as(value.group(1))
-          .isEqualTo(vectors.at(value.group(1)).asText());
+          .isEqualTo(vectors.at(value.group(1)).asString());
     }
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.operator.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests the output and exit codes of the init, keys, config, status and version commands. */
 @Tag("slow")
@@ -49,8 +49,8 @@ class HomeCommandsTest {
 
     String line = "init --home %s --network testnet --peer 10.0.0.1:4130 --rest-port 7001 -o json";
     JsonNode json = cli.type(line, home).json();
-    assertThat(json.path("validator").path("address").asText()).startsWith("axtest1");
-    assertThat(json.path("node_key").asText()).hasSize(64);
+    assertThat(json.path("validator").path("address").asString()).startsWith("axtest1");
+    assertThat(json.path("node_key").asString()).hasSize(64);
     for (String secret : List.of("keys/node.key", "keys/validator.key", "keys/passphrase")) {
       assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(secret))))
           .isEqualTo("rw-------");
@@ -62,7 +62,8 @@ class HomeCommandsTest {
         .contains("adn.p2p.peers = [\"10.0.0.1:4130\"]")
         .contains("adn.p2p.port = 4130  # default");
     assertThat(cli.run("keys", "list", "--home", home).out())
-        .contains(json.path("node_key").asText(), json.path("validator").path("address").asText());
+        .contains(
+            json.path("node_key").asString(), json.path("validator").path("address").asString());
   }
 
   @Test
@@ -137,7 +138,7 @@ class HomeCommandsTest {
             .path("keys")
             .path(1)
             .path("address")
-            .asText();
+            .asString();
     Path pins =
         Files.writeString(
             directory.resolve("pins.json"),
@@ -202,7 +203,7 @@ class HomeCommandsTest {
         cli.type("keys generate %s --passphrase-file %s --network mainnet -o json", file, secret);
     Cli.Outcome second = cli.run("keys", "generate", file, "--passphrase-file", secret);
 
-    String key = first.json().path("key").asText();
+    String key = first.json().path("key").asString();
     second.isRefused(2, file.toString());
     assertThat(cli.run("keys", "list", file, "--passphrase-file", secret).out())
         .contains(key, "ax1", "axtest1", "axdev1");

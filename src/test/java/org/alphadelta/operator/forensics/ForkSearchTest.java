@@ -3,7 +3,6 @@ package org.alphadelta.operator.forensics;
 import static org.alphadelta.protocol.ledger.SplitChains.PAIR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,6 +40,7 @@ import org.alphadelta.storage.chain.LevelBlockStore;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code adn verify proof --fork} on the homes of nodes that have stored different blocks. */
 class ForkSearchTest {
@@ -111,7 +111,7 @@ class ForkSearchTest {
     JsonNode forks = Json.parse(outcome.exitsWith(10).out()).path("forks");
     assertThat(forks).hasSize(1);
 
-    assertThat(forks.findValuesAsText("address"))
+    assertThat(forks.findValuesAsString("address"))
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(guilty)
                 .map(key -> new Address(NetworkId.TESTNET, Actors.v(key)).toString())

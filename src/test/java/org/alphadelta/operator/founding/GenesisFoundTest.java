@@ -59,12 +59,12 @@ class GenesisFoundTest {
 
   @Test
   void neitherOrderNorLayoutChangesTheGenesis() throws IOException {
-    String hash = found(ALL, "one").json().path("delta_hash").asText();
+    String hash = found(ALL, "one").json().path("delta_hash").asString();
     Files.writeString(
         file,
         "\uFEFF# ours\r\ncredits=500\r\npublic=dave\r\ngovernors=carol,bob,alice\r\nnetwork=testnet\r\nvoting-period = 1d # the default");
 
-    assertThat(found("dave carol bob alice", "two").json().path("delta_hash").asText())
+    assertThat(found("dave carol bob alice", "two").json().path("delta_hash").asString())
         .isEqualTo(hash)
         .hasSize(64);
     assertThat(new Cli().run("genesis", "show", directory.resolve("two")).out())
@@ -199,7 +199,7 @@ class GenesisFoundTest {
 
     apply(file, "dave", signer, directory).exitsWith(0);
 
-    assertThat(found(ALL, "made", signer).json().path("founder").asText()).isEqualTo("dave");
+    assertThat(found(ALL, "made", signer).json().path("founder").asString()).isEqualTo("dave");
   }
 
   private static KeyPair newKey() {

@@ -4,7 +4,6 @@ import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardCopyOption;
@@ -73,6 +72,7 @@ import org.alphadelta.storage.genesis.CertificateStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A restart believes only what the founder's pin file proves, whoever has written the old home, and
@@ -376,11 +376,11 @@ class ForeignHomeTest extends RelaunchScene {
     store(chains);
     ChainHead alpha = follow(HEIR, true);
     ChainHead delta = heir(DELTA, closing);
-    String hash = assertRelaunches(alpha, delta).json().path("delta_hash").asText();
+    String hash = assertRelaunches(alpha, delta).json().path("delta_hash").asString();
 
     inherit(DELTA);
     Directories.delete(home().blocks(SOURCE.id(), DELTA));
-    assertThat(assertRelaunches(alpha, delta).json().path("delta_hash").asText()).isEqualTo(hash);
+    assertThat(assertRelaunches(alpha, delta).json().path("delta_hash").asString()).isEqualTo(hash);
 
     pin(Pins.of(HEIR));
     assertThat(refused(4)).contains("from before that upgrade");
@@ -429,7 +429,7 @@ class ForeignHomeTest extends RelaunchScene {
     Block first = next.alphaBlock(pay(next.alpha, 9)).block();
     reportOnHeir(first, 1, 2);
     JsonNode later = assertRelaunches(activation, closing).json().at("/restart/0/later_blocks");
-    assertThat(later.findValuesAsText("hash")).containsExactly(first.hash().hex());
+    assertThat(later.findValuesAsString("hash")).containsExactly(first.hash().hex());
 
     reportOnHeir(first, 1, 2, 3);
     assertThat(refused(3)).contains("has followed that upgrade");

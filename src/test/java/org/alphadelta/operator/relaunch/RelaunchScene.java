@@ -4,7 +4,6 @@ import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +45,7 @@ import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Alice and Bob found a network from Alice's old home. Bob is only a key, and may be dishonest. */
 abstract class RelaunchScene {
@@ -186,7 +186,7 @@ abstract class RelaunchScene {
 
   GenesisPair pair(JsonNode found) throws IOException {
     return InputFile.read(
-        Path.of(found.path("directory").asText(), "genesis.pair"), GenesisPair.CODEC);
+        Path.of(found.path("directory").asString(), "genesis.pair"), GenesisPair.CODEC);
   }
 
   Path out() {

@@ -4,7 +4,6 @@ import static org.alphadelta.core.chain.ChainKind.ALPHA;
 import static org.alphadelta.core.chain.ChainKind.DELTA;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +44,7 @@ import org.alphadelta.storage.disk.FileDisk;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Validators 1 and 2 have survived as Alice and Bob, and 3 and 4 are lost. Alice's old home has two
@@ -137,7 +137,8 @@ class RelaunchTest extends RelaunchScene {
     JsonNode alpha = found().json().at("/restart/0");
     assertThat(alpha.path("stopped")).hasSize(2);
     assertThat(alpha.at("/later_blocks/0/precommits")).hasSize(2);
-    assertThat(alpha.at("/later_blocks/0/transfers/0/id").asText()).isEqualTo(transfer.id().hex());
+    assertThat(alpha.at("/later_blocks/0/transfers/0/id").asString())
+        .isEqualTo(transfer.id().hex());
 
     report("bob", List.of(2), List.of(next), 2);
     assertThat(refused(3))
@@ -194,7 +195,7 @@ class RelaunchTest extends RelaunchScene {
 
     JsonNode later = found().json().at("/restart/0/later_blocks/0");
 
-    assertThat(later.path("hash").asText()).isEqualTo(header.hash().hex());
+    assertThat(later.path("hash").asString()).isEqualTo(header.hash().hex());
     assertThat(later.path("transfers")).isEmpty();
   }
 

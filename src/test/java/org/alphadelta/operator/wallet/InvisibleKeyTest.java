@@ -41,7 +41,8 @@ class InvisibleKeyTest extends WalletFixture {
   @ParameterizedTest
   @ValueSource(strings = {"order 17", "Bestellung-ü", "注文 17"})
   void spacesAndLettersInsideAKeyStayValid(String key) throws IOException {
-    assertThat(pay(key).json().at("/payload/nonce").asText()).isEqualTo(Receipt.nonceOf(key).hex());
+    assertThat(pay(key).json().at("/payload/nonce").asString())
+        .isEqualTo(Receipt.nonceOf(key).hex());
   }
 
   @ParameterizedTest
@@ -58,7 +59,7 @@ class InvisibleKeyTest extends WalletFixture {
     String key = form.formatted(Character.toString(Integer.parseInt(hex, 16)));
     SignedTransaction paid = payEarlier(250, key);
 
-    assertThat(pay(keepsIt ? key : "order-17").json().path("transaction").asText())
+    assertThat(pay(keepsIt ? key : "order-17").json().path("transaction").asString())
         .isEqualTo(paid.id().hex());
     assertThat(node.offered).isEmpty();
   }
@@ -77,7 +78,7 @@ class InvisibleKeyTest extends WalletFixture {
     payEarlier(1, "order-17\r");
     SignedTransaction own = payEarlier(250, "order-17");
 
-    assertThat(pay("order-17").json().path("transaction").asText()).isEqualTo(own.id().hex());
+    assertThat(pay("order-17").json().path("transaction").asString()).isEqualTo(own.id().hex());
   }
 
   private SignedTransaction payEarlier(long amount, String key) {

@@ -2,7 +2,6 @@ package org.alphadelta.operator.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -41,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Runs {@code adn tx transfer --wait} against nodes that lag, restart, upgrade and lie. */
 @Tag("campaign")
@@ -280,7 +280,7 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void aTransferPaysTheFeeInForceAndAnOldOneShowsTheFeeOfItsBlock() throws IOException {
-    String first = node.pay("key", PAY).json().path("transaction").asText();
+    String first = node.pay("key", PAY).json().path("transaction").asString();
     node.voteFee(30);
 
     JsonNode second = node.pay("key", PAY + " --pins " + node.pins).json();
@@ -408,7 +408,7 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void aFalseAnswerNeverHasTheExitCodeOfAProvenDrop() throws IOException {
-    String paid = node.pay("key", ONCE).json().path("unsigned").asText();
+    String paid = node.pay("key", ONCE).json().path("unsigned").asString();
     node.upgrade(true);
     node.certificates.clear();
 
@@ -490,7 +490,7 @@ class PaymentTest extends WalletFixture {
 
   @Test
   void anIdempotencyKeyWithOtherTermsIsRefused() throws IOException {
-    String id = node.pay("key", ONCE).json().path("transaction").asText();
+    String id = node.pay("key", ONCE).json().path("transaction").asString();
 
     node.pay("key", ONCE.replace("250", "251")).isRefused(3, id);
     node.pay("key", ONCE + " --memo x").isRefused(3, id);

@@ -2,7 +2,6 @@ package org.alphadelta.operator.wallet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Tests what the wallet commands check and print. {@code LostTransactionIT} and {@code
@@ -46,7 +46,7 @@ class TxCommandsTest extends WalletFixture {
   void aPlainKeySendsAllThatTheFeeLeaves() throws IOException {
     JsonNode sent = node.pay("key", "--amount 886 --memo hi").json();
 
-    assertThat(sent.path("sender").asText()).isEqualTo(FROM.toString());
+    assertThat(sent.path("sender").asString()).isEqualTo(FROM.toString());
     assertThat(sent.path("fee").asLong()).isEqualTo(114);
     assertThat(sent.at("/payload/max_fee").asLong()).isEqualTo(114);
     assertThat(sent.path("new_account_fee").asLong()).isEqualTo(100);
@@ -96,7 +96,7 @@ class TxCommandsTest extends WalletFixture {
 
   @Test
   void aUsedSequenceNumberShowsItsTransferAndIsNoSuccess() throws IOException {
-    String first = node.pay("key", "--amount 1 --wait").json().path("transaction").asText();
+    String first = node.pay("key", "--amount 1 --wait").json().path("transaction").asString();
 
     assertThat(node.pay("key", "--amount 1 --wait --sequence 0").exitsWith(3).out())
         .contains(first);

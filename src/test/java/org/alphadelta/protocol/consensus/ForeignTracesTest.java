@@ -3,7 +3,6 @@ package org.alphadelta.protocol.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import org.alphadelta.protocol.consensus.message.KeeperTraces;
 import org.alphadelta.protocol.consensus.round.RoundTraces;
 import org.alphadelta.protocol.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Replays traces from a third-party Tendermint specification against our code. It reads all traces

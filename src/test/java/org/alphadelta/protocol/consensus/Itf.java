@@ -1,8 +1,5 @@
 package org.alphadelta.protocol.consensus;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +13,9 @@ import java.util.zip.GZIPInputStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads the Informal Trace Format: plain or gzip JSON, its numbers, tuples, sets, maps and unions.
@@ -72,7 +72,7 @@ public final class Itf {
   }
 
   public static String tag(JsonNode union) {
-    return union.path("tag").asText();
+    return union.path("tag").asString();
   }
 
   public static JsonNode value(JsonNode union) {
@@ -83,7 +83,7 @@ public final class Itf {
     if (!node.has("#bigint") && !node.isInt()) {
       throw new IllegalArgumentException("a number was expected, found " + node);
     }
-    return node.isInt() ? node.asInt() : Integer.parseInt(node.get("#bigint").asText());
+    return node.isInt() ? node.asInt() : Integer.parseInt(node.get("#bigint").asString());
   }
 
   /** Reads an optional round. The specification uses -1 for "none". */
@@ -114,7 +114,7 @@ public final class Itf {
   public static Optional<Hash> optionalId(JsonNode union) {
     return switch (tag(union)) {
       case "Nil" -> Optional.empty();
-      case "Val" -> Optional.of(id(value(union).asText()));
+      case "Val" -> Optional.of(id(value(union).asString()));
       default -> throw new IllegalArgumentException("a value or nil was expected, found " + union);
     };
   }

@@ -2,10 +2,10 @@ package org.alphadelta.protocol.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import org.alphadelta.protocol.consensus.round.ScenarioTraces;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Tests how the trace replay handles a kind of step that no available trace contains. */
 class ScenarioTracesTest {
@@ -26,19 +26,19 @@ class ScenarioTracesTest {
       """;
 
   @Test
-  void aStepWithoutInputSaysNothingAndChangesNothing() throws JsonProcessingException {
+  void aStepWithoutInputSaysNothingAndChangesNothing() throws JacksonException {
     TraceTally tally = replayed("{\"tag\": \"NoConsensusOutput\"}");
     assertThat(tally.mismatches).isEmpty();
     assertThat(tally.steps).isEqualTo(1);
   }
 
   @Test
-  void aStepWithoutInputThatSaysSomethingIsAMismatch() throws JsonProcessingException {
+  void aStepWithoutInputThatSaysSomethingIsAMismatch() throws JacksonException {
     TraceTally tally = replayed("{\"tag\": \"SkipRoundOutput\", \"value\": 3}");
     assertThat(tally.mismatches).hasSize(1);
   }
 
-  private static TraceTally replayed(String output) throws JsonProcessingException {
+  private static TraceTally replayed(String output) throws JacksonException {
     TraceTally tally = new TraceTally();
     String run = RUN.replace("STATE", STATE).replace("OUTPUT", output);
     new ScenarioTraces(tally).replay("a run", new ObjectMapper().readTree(run));

@@ -1,9 +1,9 @@
 package org.alphadelta.protocol.consensus;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks that a trace of several validators is consistent in itself. Each recorded state must
@@ -33,20 +33,20 @@ public final class ToldStates {
    */
   public void newHeight(String where, JsonNode step) {
     for (JsonNode each : step.path("validators")) {
-      JsonNode state = step.path("cs").path(each.asText());
+      JsonNode state = step.path("cs").path(each.asString());
       int height = Itf.number(state.path("height"));
-      String fresh = fresh(Map.entry(each.asText(), state), height);
-      tally.compare(where + " " + each.asText() + " told state", described(state), fresh);
-      states.put(each.asText(), state);
+      String fresh = fresh(Map.entry(each.asString(), state), height);
+      tally.compare(where + " " + each.asString() + " told state", described(state), fresh);
+      states.put(each.asString(), state);
     }
     others(where, step, "");
   }
 
   public void step(String where, JsonNode step) {
-    String self = step.path("validator").asText();
+    String self = step.path("validator").asString();
     JsonNode after = step.path("cs").path(self);
     JsonNode before = states.getOrDefault(self, after);
-    ObjectNode implied = before.deepCopy();
+    ObjectNode implied = before.deepCopy().asObject();
     apply(implied, step.path("output"));
     if (quietPolka(step, before)) {
       implied.set("validRound", after.path("validRound"));
@@ -62,7 +62,7 @@ public final class ToldStates {
    * line 42).
    */
   private static boolean quietPolka(JsonNode step, JsonNode before) {
-    JsonNode after = step.path("cs").path(step.path("validator").asText());
+    JsonNode after = step.path("cs").path(step.path("validator").asString());
     return Itf.tag(step.path("output")).equals("NoConsensusOutput")
         && Itf.tag(before.path("step")).equals("PrecommitStep")
         && after.path("validRound").equals(before.path("round"))
@@ -109,7 +109,7 @@ public final class ToldStates {
       }
       case "DecidedOutput" -> {
         state.withObject("/step").put("tag", "CommitStep");
-        decided.merge(state.path("p").asText(), 1, Integer::sum);
+        decided.merge(state.path("p").asString(), 1, Integer::sum);
       }
       default -> {} // no output, or an unknown one that ScenarioTraces reports
     }
@@ -125,7 +125,7 @@ public final class ToldStates {
   }
 
   private static String described(JsonNode s) {
-    return s.path("p").asText()
+    return s.path("p").asString()
         + " "
         + Itf.number(s.path("height"))
         + " "
@@ -143,6 +143,6 @@ public final class ToldStates {
   }
 
   private static String word(JsonNode value) {
-    return Itf.optionalId(value).isEmpty() ? "nil" : Itf.value(value).asText();
+    return Itf.optionalId(value).isEmpty() ? "nil" : Itf.value(value).asString();
   }
 }

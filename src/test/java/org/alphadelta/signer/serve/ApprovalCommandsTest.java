@@ -50,7 +50,7 @@ class ApprovalCommandsTest {
     assertThat(signer.answer(yes(0, RIVAL, RIVAL))).isEqualTo(ASKS);
     assertThat(List.of(signer.send(SOURCE), signer.send(RIVAL))).containsOnly(DONE);
     String id =
-        cli.type("signer approvals --home %s -o json", home).json().at("/requests/0/id").asText();
+        cli.type("signer approvals --home %s -o json", home).json().at("/requests/0/id").asString();
 
     List<String> prompt =
         cli.type("signer approve %s --home %s --yes", id, home).exitsWith(0).errLines();
@@ -59,7 +59,7 @@ class ApprovalCommandsTest {
 
     cli.type("signer withdraw %s --home %s", id, home).exitsWith(0);
     assertThat(signer.answer(yes(0, RIVAL, RIVAL))).isEqualTo(ASKS);
-    assertThat(cli.type("signer log --home %s -o json", home).json().findValuesAsText("event"))
+    assertThat(cli.type("signer log --home %s -o json", home).json().findValuesAsString("event"))
         .contains("refused")
         .endsWith("approved", "withdrawn");
 

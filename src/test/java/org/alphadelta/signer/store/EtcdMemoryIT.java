@@ -116,7 +116,7 @@ class EtcdMemoryIT {
         client
             .call(member, "/v3/maintenance/status", EtcdClient.request(), PATIENCE)
             .at("/header/revision")
-            .asText();
+            .asString();
     for (int i = 0; i < HEIGHTS_PER_MINUTE; i++) {
       vote(store, ALPHA, minute * HEIGHTS_PER_MINUTE + i);
       vote(store, StateStoreContract.DELTA, minute * HEIGHTS_PER_MINUTE + i);

@@ -1,6 +1,5 @@
 package org.alphadelta.bench.load;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.regex.Pattern;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.routes.BatchBody;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Asks the node to answer each post when its transfers are final (RFC 7240). An older node ignores
@@ -91,7 +91,7 @@ public final class WaitingChannel implements SubmitChannel {
             + "/transaction/"
             + signed.id().hex();
     while (true) {
-      String status = Json.parse(connection.get(path).body().utf8()).path("status").asText();
+      String status = Json.parse(connection.get(path).body().utf8()).path("status").asString("");
       if (!status.equals("pending")) {
         return status.equals("included");
       }

@@ -284,14 +284,14 @@ public final class RivalSender implements AutoCloseable {
             "/network/alpha/mempool/account/"
                 + new Address(node.chain().network(), account.publicKey()))
         .path("next_sequence")
-        .asLong();
+        .asLong(0);
   }
 
   private static boolean nodeReportsStatus(
       ChainProbe node, SignedTransaction signed, String status) {
     return node.node()
         .getIfFound("/network/alpha/transaction/" + signed.id().hex())
-        .filter(answer -> answer.path("status").asText().equals(status))
+        .filter(answer -> answer.path("status").asString("").equals(status))
         .isPresent();
   }
 

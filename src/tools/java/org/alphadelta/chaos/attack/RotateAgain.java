@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.attack;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +13,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.storage.disk.HomeLayout;
+import tools.jackson.databind.JsonNode;
 
 /** Asks the honest node inside for one rotation after another, through its admin port. */
 final class RotateAgain extends Attack {
@@ -42,7 +42,7 @@ final class RotateAgain extends Attack {
       if (admin.isEmpty()) {
         admin = Optional.of(AdminFile.adminClient(new HomeLayout(host.home())));
       }
-      String key = post("next-key").path("key").asText();
+      String key = post("next-key").path("key").asString("");
       post("rotation?saved=" + key);
       host.execute(() -> context.fired("asks for a new key"));
     } catch (IOException | OperatorError refused) {

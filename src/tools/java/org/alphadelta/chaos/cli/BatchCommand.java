@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
@@ -20,6 +19,7 @@ import org.alphadelta.chaos.run.Simulators;
 import org.alphadelta.chaos.scenario.Mode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** Base class of the commands that run a {@link Batch}. */
 abstract class BatchCommand extends ChaosCommand {

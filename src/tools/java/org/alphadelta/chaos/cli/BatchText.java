@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ResultText;
 import org.alphadelta.cli.Table;
 import org.alphadelta.core.Quantities;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The text for the result of one or several runs: the worst run, unless all are valid, and then one
@@ -35,13 +35,13 @@ final class BatchText {
     }
     lines.addAll(tabulate(runs, notRun));
     lines.addAll(List.of("", formatTotals(result, runs, notRun.size())));
-    result.path("disagreements").forEach(sentence -> lines.add(sentence.asText()));
+    result.path("disagreements").forEach(sentence -> lines.add(sentence.asString("")));
     Table files = new Table();
     if (isValid(result) && result.hasNonNull("report")) {
-      files.row("Report", result.path("report").asText());
+      files.row("Report", result.path("report").asString(""));
     }
     if (result.hasNonNull("junit")) {
-      files.row("JUnit", result.path("junit").asText());
+      files.row("JUnit", result.path("junit").asString(""));
     }
     lines.addAll(files.lines());
     if (!result.path("disagreements").isEmpty()) {
@@ -58,8 +58,8 @@ final class BatchText {
     for (JsonNode run : listed) {
       addRow(table, run, isValid(run) ? verdict(run) : verdict(run).toUpperCase(Locale.ROOT));
       if (!isValid(run)) {
-        table.row("  " + run.path("summary").asText().lines().findFirst().orElse(""));
-        table.row("  " + run.path("replay").asText());
+        table.row("  " + run.path("summary").asString("").lines().findFirst().orElse(""));
+        table.row("  " + run.path("replay").asString(""));
       }
     }
     if (listsAll) {
@@ -70,15 +70,15 @@ final class BatchText {
 
   private static void addRow(Table table, JsonNode run, String verdict) {
     table.row(
-        run.path("scenario").asText(),
-        run.path("mode").asText(),
-        run.path("seed").asText(),
+        run.path("scenario").asString(""),
+        run.path("mode").asString(""),
+        run.path("seed").asString(""),
         verdict,
         formatSeconds(run));
   }
 
   private static String formatSeconds(JsonNode timed) {
-    return Math.round(timed.path("wall_millis").asLong() / 1_000.0) + " s";
+    return Math.round(timed.path("wall_millis").asLong(0) / 1_000.0) + " s";
   }
 
   private static String formatTotals(JsonNode result, List<JsonNode> runs, int notRun) {
@@ -105,6 +105,6 @@ final class BatchText {
   }
 
   private static String verdict(JsonNode run) {
-    return run.path("verdict").asText();
+    return run.path("verdict").asString("");
   }
 }

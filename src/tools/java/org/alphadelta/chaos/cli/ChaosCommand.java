@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Printable;
 import org.alphadelta.harness.ToolCommand;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.JsonNode;
 
 /** Base class of the commands that know the catalogue. It adds {@code --with} and {@code -o}. */
 public abstract class ChaosCommand extends ToolCommand {

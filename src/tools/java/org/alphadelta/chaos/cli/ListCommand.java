@@ -1,8 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +15,9 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.config.NearestKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** {@code adn chaos list}: prints the catalogue and the shipped scenarios. */
 @Command(
@@ -101,12 +101,12 @@ public final class ListCommand extends ChaosCommand {
   private static List<String> formatRows(List<JsonNode> entries) {
     Table table = new Table();
     for (JsonNode entry : entries) {
-      List<String> modes = Streams.stream(entry.path("runs_on")).map(JsonNode::asText).toList();
+      List<String> modes = Streams.stream(entry.path("runs_on")).map(JsonNode::asString).toList();
       table.row(
           "",
-          entry.path("name").asText(),
+          entry.path("name").asString(""),
           String.join(" ", modes),
-          entry.path("description").asText());
+          entry.path("description").asString(""));
     }
     return table.lines();
   }

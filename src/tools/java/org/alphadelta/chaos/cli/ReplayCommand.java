@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -40,6 +38,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code adn chaos replay}: repeats an earlier run, or checks its history again. */
 @Command(
@@ -89,7 +89,7 @@ public final class ReplayCommand extends ChaosCommand {
     if (stored.isJoinRun() && !checkOnly) {
       throw OperatorError.usage(
           "This run joined a network of your own. Repeat it with: "
-              + stored.result().path("replay").asText());
+              + stored.result().path("replay").asString(""));
     }
     ChaosCatalog catalog = catalog();
     Mode mode = stored.readMode();
@@ -134,7 +134,7 @@ public final class ReplayCommand extends ChaosCommand {
             .toJson()
             .putNull(IDENTICAL);
     List<String> lines = new ArrayList<>(ResultText.lines(json, details.isOn()));
-    String before = stored.result().path("verdict").asText(result.verdict().label());
+    String before = stored.result().path("verdict").asString(result.verdict().label());
     lines.add("");
     lines.add(
         before.equals(result.verdict().label())
@@ -190,7 +190,7 @@ public final class ReplayCommand extends ChaosCommand {
       require(
           millis.isNumber(),
           "This run has recorded no failure. Give --until a time, such as 12.5s.");
-      return millis.asLong();
+      return millis.asLong(0);
     }
     Matcher seconds = SECONDS.matcher(text);
     Optional<Long> millis =

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,7 @@ import org.alphadelta.core.Quantities;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Base class of the commands that end with the smallest failing scenario and its report. */
 abstract class SearchCommand extends ChaosCommand {
@@ -143,7 +143,7 @@ abstract class SearchCommand extends ChaosCommand {
   final List<String> formatResult(ObjectNode run) {
     List<String> lines = new ArrayList<>(ResultText.lines(run, details.isOn()));
     lines.addAll(List.of("", "The smallest failing scenario"));
-    run.path("smallest_text").asText().lines().forEach(line -> lines.add("  " + line));
+    run.path("smallest_text").asString("").lines().forEach(line -> lines.add("  " + line));
     lines.addAll(List.of("", ResultText.nextStep(run)));
     return lines;
   }

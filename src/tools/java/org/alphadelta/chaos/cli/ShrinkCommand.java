@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Streams;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +23,7 @@ import org.alphadelta.core.OperatorError;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code adn chaos shrink}: finds the smallest scenario that violates the same property. */
 @Command(
@@ -97,8 +97,8 @@ public final class ShrinkCommand extends SearchCommand {
 
   private static List<String> violatedProperties(StoredRun run) {
     return Streams.stream(run.result().path("properties"))
-        .filter(property -> property.path("verdict").asText().equals(Verdict.INVALID.label()))
-        .map(property -> property.path("name").asText())
+        .filter(property -> property.path("verdict").asString("").equals(Verdict.INVALID.label()))
+        .map(property -> property.path("name").asString(""))
         .toList();
   }
 

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +17,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * An earlier run, named by its directory or by a history file in it.
@@ -55,7 +55,7 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
       throw OperatorError.usage(
           directory.path()
               + " holds several runs. Give one of them, as in: "
-              + result.path("replay").asText());
+              + result.path("replay").asString(""));
     }
     for (Path file : List.of(directory.scenario(), history)) {
       if (!Files.isRegularFile(file)) {
@@ -77,14 +77,14 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   private static Mode parseMode(JsonNode json) {
-    return Labeled.of(Mode.class, json.path("mode").asText()).orElse(Mode.ENGINE);
+    return Labeled.of(Mode.class, json.path("mode").asString("")).orElse(Mode.ENGINE);
   }
 
   /** Reads the run's scenario. Jars are never loaded just because a stored file names them. */
   Scenario readScenario(ChaosCatalog catalog, Set<Mode> modes) {
     try {
       Scenario scenario = catalog.read(ScenarioSource.file(directory.scenario()), modes);
-      String name = result.path("scenario").asText();
+      String name = result.path("scenario").asString("");
       return name.isEmpty() || name.contains("/") ? scenario : scenario.withName(name);
     } catch (OperatorError e) {
       List<String> lines = new ArrayList<>(e.lines());
@@ -107,10 +107,11 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   }
 
   private boolean usedExtensionJars() {
-    return result.path("replay").asText().contains(" --with ");
+    return result.path("replay").asString("").contains(" --with ");
   }
 
   String jarHint() {
-    return "The run used classes of your own. Name them again: " + result.path("replay").asText();
+    return "The run used classes of your own. Name them again: "
+        + result.path("replay").asString("");
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.clients;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.protocol.ledger.state.Mappings;
+import tools.jackson.databind.JsonNode;
 
 /** Types the commands of docs/tasks/send-credits.md, and records each payment. Thread-safe. */
 public final class Cashier {
@@ -137,9 +137,9 @@ public final class Cashier {
     Optional<Hash> transaction = Optional.empty();
     if (outcome.exitCode() == ExitCode.DONE) {
       JsonNode report = Json.parse(outcome.out());
-      transaction = Optional.of(Hash.ofHex(report.path("transaction").asText()));
+      transaction = Optional.of(Hash.ofHex(report.path("transaction").asString("")));
       paidUpTo.merge(
-          chain(report.at("/chain/genesis_hash")), report.path("height").asLong(), Math::max);
+          chain(report.at("/chain/genesis_hash")), report.path("height").asLong(0), Math::max);
     } else {
       run.terminal().comment("Payment " + id + ": " + outcome.complaint());
     }
@@ -166,7 +166,7 @@ public final class Cashier {
                 .node(node)
                 .member()
                 .ask(account)
-                .filter(entry -> entry.at("/value/next_sequence").asLong() > 0)
+                .filter(entry -> entry.at("/value/next_sequence").asLong(0) > 0)
                 .isPresent(),
         () ->
             run.terminal()
@@ -199,7 +199,7 @@ public final class Cashier {
   }
 
   ChainName chain(JsonNode genesisHash) {
-    return run.homes().findChain(Hash.ofHex(genesisHash.asText())).orElseThrow();
+    return run.homes().findChain(Hash.ofHex(genesisHash.asString(""))).orElseThrow();
   }
 
   /** Records that a payment begins through a node, and returns its number. */

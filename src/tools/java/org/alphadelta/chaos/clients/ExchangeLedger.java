@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.clients;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The database of the exchange in docs/tasks/send-credits.md. It has no unique index on deposits,
@@ -57,31 +57,31 @@ final class ExchangeLedger {
     if (line.has("error")) {
       return;
     }
-    String type = line.path("type").asText();
+    String type = line.path("type").asString("");
     if (type.equals("balance") || type.equals("transfer")) {
       ChainName chain = cashier.chain(line.at("/chain/genesis_hash"));
       pair = chain.pair();
-      long height = line.path("height").asLong();
-      long credit = line.path("credit").asLong();
-      long debit = line.path("debit").asLong();
+      long height = line.path("height").asLong(0);
+      long credit = line.path("credit").asLong(0);
+      long debit = line.path("debit").asLong(0);
       rows.add(
           new Row(
               chain,
               height,
               type.equals("balance")
-                  ? line.path("balance").asLong()
+                  ? line.path("balance").asLong(0)
                   : balance(chain, height) + credit - debit));
       if (type.equals("balance") && unopened.remove(chain.kind())) {
         cashier.record(new Event.FeedSkipped(chain, height));
       } else if (type.equals("transfer") && debit == 0) {
         cashier.record(
             new Event.DepositCredited(
-                node, Hash.ofHex(line.at("/transaction/id").asText()), credit));
+                node, Hash.ofHex(line.at("/transaction/id").asString("")), credit));
       }
     } else if (type.equals("upgrade")) {
       pair = pair.next().orElseThrow();
     }
-    cursor = Optional.of(line.path("cursor").asText());
+    cursor = Optional.of(line.path("cursor").asString(""));
   }
 
   /** Returns the credits after a block. The last row before it may be of an earlier generation. */

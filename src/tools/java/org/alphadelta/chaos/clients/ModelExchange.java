@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.clients;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Iterables;
 import java.io.StringWriter;
@@ -24,6 +23,7 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.node.api.json.Json;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An exchange that follows "Run an exchange" in docs/tasks/send-credits.md, with one method for
@@ -191,7 +191,7 @@ final class ModelExchange {
       ChainName chain = cashier.chain(report.at("/pair/" + kind.label()));
       JsonNode account = report.path(kind.label());
       if (chain.pair() != pair
-          || account.path("height").asLong() < leastHeight.applyAsLong(chain)) {
+          || account.path("height").asLong(0) < leastHeight.applyAsLong(chain)) {
         return Map.of();
       }
       proven.put(chain, account);
@@ -200,11 +200,11 @@ final class ModelExchange {
   }
 
   private void recordBalances(String node, ChainName chain, JsonNode account) {
-    long height = account.path("height").asLong();
+    long height = account.path("height").asLong(0);
     PublicKey owner = Trader.EXCHANGE.key();
     cashier.record(
         new Event.LedgerReconciled(node, chain, height, owner, ledger.balance(chain, height)));
     cashier.record(
-        new Event.BalanceServed(node, chain, height, owner, account.path("balance").asLong()));
+        new Event.BalanceServed(node, chain, height, owner, account.path("balance").asLong(0)));
   }
 }

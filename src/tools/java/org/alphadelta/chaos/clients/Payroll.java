@@ -231,7 +231,7 @@ public final class Payroll implements AutoCloseable {
     return AdminOrders.exact(
         order,
         run.homes().id(chain),
-        machine.member().node().get(account).path("next_sequence").asLong());
+        machine.member().node().get(account).path("next_sequence").asLong(0));
   }
 
   @Override

@@ -2,12 +2,12 @@ package org.alphadelta.chaos.history;
 
 import static org.alphadelta.chaos.history.HistoryJson.BYTES;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Keeps a history file short: a line refers to the messages and the long byte strings of earlier
@@ -42,7 +42,7 @@ final class EarlierLines {
     remember(event);
     line.setAll(HistoryJson.toJson(event));
     for (JsonNode holder : line.findParents(BYTES)) {
-      String body = holder.path(BYTES).asText();
+      String body = holder.path(BYTES).asString("");
       if (body.length() > INLINE_CHARACTERS && holder instanceof ObjectNode value) {
         String name = Sha256.plain(Bytes.utf8(body)).hex();
         value.put(SHA256, name);
@@ -63,12 +63,12 @@ final class EarlierLines {
    */
   Event decodeNext(ObjectNode line) {
     if (line.has(SENT_ID)) {
-      return new Event.MessageDelivered(requireKnown(messages, line.path(SENT_ID).asLong()));
+      return new Event.MessageDelivered(requireKnown(messages, line.path(SENT_ID).asLong(0)));
     }
     for (JsonNode holder : line.findParents(SHA256)) {
-      String name = holder.path(SHA256).asText();
+      String name = holder.path(SHA256).asString("");
       if (holder.has(BYTES)) {
-        remember(name, holder.path(BYTES).asText());
+        remember(name, holder.path(BYTES).asString(""));
       } else {
         ((ObjectNode) holder).put(BYTES, requireKnown(bodies, name));
       }

@@ -2,11 +2,6 @@ package org.alphadelta.chaos.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectWriter;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -19,6 +14,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes and reads {@code history.jsonl}, which has one JSON object for each {@link Entry}. I/O
@@ -117,13 +117,13 @@ public final class HistoryFile {
       return new Entry(index, millis, new Event.LineUnreadable(number, "it is not an entry"));
     }
     ObjectNode line = parsed.orElseThrow();
-    String claimed = line.path(DIGEST).asText();
+    String claimed = line.path(DIGEST).asString("");
     line.remove(DIGEST);
     boolean intact = claimed.equals(digest(line));
     try {
       Event event = earlier.decodeNext(line);
       return intact
-          ? new Entry(line.path("index").asLong(), line.path("millis").asLong(), event)
+          ? new Entry(line.path("index").asLong(0), line.path("millis").asLong(0), event)
           : new Entry(index, millis, new Event.LineAltered(number, Optional.of(event)));
     } catch (IllegalArgumentException e) {
       return new Entry(

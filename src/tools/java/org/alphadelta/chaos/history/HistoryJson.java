@@ -1,28 +1,8 @@
 package org.alphadelta.chaos.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.EnumNamingStrategies;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.google.common.base.CaseFormat;
 import com.google.common.collect.ImmutableBiMap;
-import java.io.IOException;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -44,6 +24,26 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 import org.alphadelta.protocol.wire.Envelope;
 import org.alphadelta.protocol.wire.FrameKind;
 import org.alphadelta.protocol.wire.PeerMessage;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.EnumNamingStrategies;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The JSON of events and results. Keys are the names of the record components in snake case, and
@@ -67,16 +67,14 @@ public final class HistoryJson {
                   .streamReadConstraints(
                       StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
                   .build())
-          .addModules(createValueModule(), new Jdk8Module())
+          .addModule(createValueModule())
           .registerSubtypes(Claim.class.getPermittedSubclasses())
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
           .enumNamingStrategy(EnumNamingStrategies.KEBAB_CASE)
-          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(
-              DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-              DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .changeDefaultVisibility(seen -> seen.withIsGetterVisibility(Visibility.NONE))
+          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+          .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .build();
 
   private HistoryJson() {}
@@ -111,27 +109,28 @@ public final class HistoryJson {
       return MAPPER.readTree(text) instanceof ObjectNode line
           ? Optional.of(line)
           : Optional.empty();
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       return Optional.empty();
     }
   }
 
   static Event toEvent(ObjectNode line) {
-    Class<?> type = EVENTS.get(line.path(EVENT).asText());
+    Class<?> type = EVENTS.get(line.path(EVENT).asString(""));
     if (type == null) {
       throw new IllegalArgumentException("it names no known event");
     }
     try {
       return (Event) MAPPER.treeToValue(line, type);
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("a field is missing or malformed", e);
     }
   }
 
   private static SimpleModule createValueModule() {
     SimpleModule module = new SimpleModule();
-    registerType(module, Hash.class, Hash::hex, json -> Hash.ofHex(json.asText()));
-    registerType(module, PublicKey.class, PublicKey::hex, json -> PublicKey.ofHex(json.asText()));
+    registerType(module, Hash.class, Hash::hex, json -> Hash.ofHex(json.asString("")));
+    registerType(
+        module, PublicKey.class, PublicKey::hex, json -> PublicKey.ofHex(json.asString("")));
     registerType(
         module,
         Transmission.class,
@@ -191,11 +190,11 @@ public final class HistoryJson {
   }
 
   private static Transmission decodeTransmission(JsonNode json) {
-    FrameKind frame = FrameKind.valueOf(json.path("frame").asText());
+    FrameKind frame = FrameKind.valueOf(json.path("frame").asString(""));
     return new Transmission(
-        json.path("from").asText(),
-        json.path("to").asText(),
-        Labeled.of(PairName.class, json.path("pair").asText()).orElseThrow(),
+        json.path("from").asString(""),
+        json.path("to").asString(""),
+        Labeled.of(PairName.class, json.path("pair").asString("")).orElseThrow(),
         (PeerMessage) Envelope.decode(frame, decodeBytes(json)).orThrow());
   }
 
@@ -216,18 +215,17 @@ public final class HistoryJson {
       SimpleModule module, Class<T> type, Function<T, Object> write, Function<JsonNode, T> read) {
     module.addSerializer(
         type,
-        new JsonSerializer<T>() {
+        new ValueSerializer<T>() {
           @Override
-          public void serialize(T value, JsonGenerator out, SerializerProvider provider)
-              throws IOException {
-            provider.defaultSerializeValue(write.apply(value), out);
+          public void serialize(T value, JsonGenerator out, SerializationContext context) {
+            context.writeValue(out, write.apply(value));
           }
         });
     module.addDeserializer(
         type,
-        new JsonDeserializer<T>() {
+        new ValueDeserializer<T>() {
           @Override
-          public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+          public T deserialize(JsonParser in, DeserializationContext context) {
             return read.apply(context.readTree(in));
           }
         });
@@ -238,7 +236,7 @@ public final class HistoryJson {
   }
 
   private static Bytes decodeBytes(JsonNode json) {
-    return Bytes.of(Base64.getDecoder().decode(json.path(BYTES).asText()));
+    return Bytes.of(Base64.getDecoder().decode(json.path(BYTES).asString("")));
   }
 
   private static ObjectNode newObject() {

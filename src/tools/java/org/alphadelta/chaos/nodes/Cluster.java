@@ -73,7 +73,7 @@ public final class Cluster {
                 options,
                 settings.stream().flatMap(one -> Stream.of("--set", one)).toList())
             .path("peer")
-            .asText();
+            .asString("");
     siblings.stream()
         .skip(1)
         .forEach(other -> terminal(other).adn("%s --home %s --peer %s", add, other.path(), peer));

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.ConnectException;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.operator.client.NodeHttpClient;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Judges {@code /livez} of one process. The port may be closed only while the process starts, and

@@ -154,7 +154,7 @@ public final class SignerHost {
   }
 
   public String readLinkKey() {
-    return run.terminal().adn("signer status --home %s", home).path("link_key").asText();
+    return run.terminal().adn("signer status --home %s", home).path("link_key").asString("");
   }
 
   /** Returns the setting with which a machine listens for this signer. */
@@ -313,7 +313,7 @@ public final class SignerHost {
     if (listed.exitCode() != ExitCode.NOT_READY) { // else etcd is away, and the caller comes back
       Json.parse(listed.orThrow().out())
           .path("requests")
-          .forEach(request -> approve(request.path("id").asText()));
+          .forEach(request -> approve(request.path("id").asString("")));
     }
   }
 

@@ -70,11 +70,11 @@ final class MoveOperation extends OperationType implements Operation, Drawable {
     Terminal build = run.terminal().withBuildFor(node.requiredBuildNetwork());
     Path old = node.siblingPath("old");
     run.terminal().shell("rm -rf %s %s; mv %s %s", old, backup, node.path(), old);
-    String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asText();
+    String ticket = build.adn("backup ticket --home %s", node.path()).path("ticket").asString("");
     maintenance.restoreKeys();
     build.adn("backup create %s --home %s --move-to %s --yes", backup, old, ticket);
     String next =
-        build.adn("backup restore %s --home %s", backup, node.path()).path("next").asText();
+        build.adn("backup restore %s --home %s", backup, node.path()).path("next").asString("");
     // A restore that is repeated after a power cut may have used up its ticket.
     if (next.contains("signer recover") && run.computers().hasRepeatedRestore(node.path())) {
       maintenance.recoverSigningState();

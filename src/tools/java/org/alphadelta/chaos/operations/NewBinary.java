@@ -132,7 +132,7 @@ public record NewBinary(Operator operator, Arguments given, Optional<String> rel
   }
 
   private void awaitNewVersion(NodeHome machine) {
-    String version = terminal(machine).adn("version").path("version").asText();
+    String version = terminal(machine).adn("version").path("version").asString("");
     driver()
         .await(
             given.node(),

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.operations;
 
 import static java.util.function.Predicate.not;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Iterators;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -51,6 +50,7 @@ import org.alphadelta.operator.access.InputFile;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.ledger.block.Block;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The loss of a quorum, and the relaunch of docs/runbooks/lost-quorum.md. No command reads a lost
@@ -332,7 +332,7 @@ final class RelaunchSteps {
       }
       results.forEach(
           (founder, result) -> {
-            String hash = result.path("delta_hash").asText();
+            String hash = result.path("delta_hash").asString("");
             operator.check(
                 founder,
                 "restart.one-hash",
@@ -355,7 +355,7 @@ final class RelaunchSteps {
       ChainName old =
           ChainName.of(
               pair.previous().orElseThrow(),
-              Labeled.of(ChainKind.class, end.path("chain").asText()).orElseThrow());
+              Labeled.of(ChainKind.class, end.path("chain").asString("")).orElseThrow());
       end.path("later_blocks")
           .forEach(
               later ->
@@ -363,10 +363,10 @@ final class RelaunchSteps {
                       new Event.BlockShown(
                           founder,
                           old,
-                          Hash.ofHex(later.path("hash").asText()),
+                          Hash.ofHex(later.path("hash").asString("")),
                           Optional.empty())));
-      Hash last = Hash.ofHex(end.path("hash").asText());
-      if (driver.chains().height(old) < end.path("height").asLong()) {
+      Hash last = Hash.ofHex(end.path("hash").asString(""));
+      if (driver.chains().height(old) < end.path("height").asLong(0)) {
         Optional<Block> body =
             reports.stream()
                 .flatMap(RelaunchSteps::readReportedBlocks)

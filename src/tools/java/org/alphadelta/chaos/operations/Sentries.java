@@ -180,8 +180,8 @@ public record Sentries(RunContext run) {
               run.scenario().siblingsOf(machine.name()).stream().map(this::nodeKey).toList();
           List<String> peers =
               machine.member().adminClient().get("/v1/admin/peers").findParents("address").stream()
-                  .filter(peer -> !siblings.contains(peer.path("node_key").asText()))
-                  .map(peer -> peer.path("address").asText())
+                  .filter(peer -> !siblings.contains(peer.path("node_key").asString("")))
+                  .map(peer -> peer.path("address").asString(""))
                   .filter(address -> !address.startsWith("tunnel"))
                   .map(this::findNodeAt)
                   .toList();

@@ -1,16 +1,16 @@
 package org.alphadelta.chaos.report;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.alphadelta.core.Hash;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Writes a run in the JSON Trace Event Format, which https://ui.perfetto.dev opens. Each node is a
@@ -38,7 +38,7 @@ final class PerfettoTrace {
     trace.addMessages(
         messages.flights().filter(flight -> flight.deliveredMillis.isPresent()).toList());
     trace.addTrackNames();
-    new JsonMapper().writeValue(file.toFile(), trace.json);
+    Files.writeString(file, trace.json.toString());
   }
 
   private void addPeriods(RunTimeline timeline) {

@@ -1,7 +1,5 @@
 package org.alphadelta.chaos.run;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
 import java.io.IOException;
@@ -32,6 +30,8 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The runs of one command: scenarios, seeds and modes. Simulations of whole nodes go first, side by

@@ -1,6 +1,5 @@
 package org.alphadelta.chaos.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Strings;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
@@ -21,6 +20,7 @@ import org.alphadelta.cli.Table;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.Labeled;
 import org.alphadelta.core.Quantities;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Says in a few lines what a run has found. It reads the JSON of {@link Outcome#toJson}, so that a
@@ -38,12 +38,12 @@ public final class ResultText {
 
   /** Returns, for example, "VALID one-equivocator, simulated, seed 1". */
   public static String headline(JsonNode run) {
-    return Strings.padEnd(run.path("verdict").asText().toUpperCase(Locale.ROOT), 9, ' ')
-        + run.path("scenario").asText()
+    return Strings.padEnd(run.path("verdict").asString("").toUpperCase(Locale.ROOT), 9, ' ')
+        + run.path("scenario").asString("")
         + ", "
         + mode(run).words()
         + ", seed "
-        + run.path("seed").asText();
+        + run.path("seed").asString("");
   }
 
   /** Returns the verdict, its evidence, and the files and commands with which to go on. */
@@ -58,7 +58,7 @@ public final class ResultText {
   public static List<String> lines(JsonNode run, boolean details) {
     List<String> lines = new ArrayList<>(List.of(headline(run)));
     List<String> findings = describeFindings(run, details);
-    lines.addAll(findings.isEmpty() ? List.of(run.path("summary").asText()) : findings);
+    lines.addAll(findings.isEmpty() ? List.of(run.path("summary").asString("")) : findings);
 
     if (details || findings.isEmpty()) {
       lines.addAll(texts(run.path("costs").path("sentences")));
@@ -79,20 +79,20 @@ public final class ResultText {
    * their evidence.
    */
   private static List<String> describeFindings(JsonNode run, boolean details) {
-    String verdict = run.path("verdict").asText();
+    String verdict = run.path("verdict").asString("");
     boolean isInvalid = verdict.equals(Verdict.INVALID.label());
     List<String> lines = new ArrayList<>();
     Set<String> shown = new HashSet<>();
     for (JsonNode property : run.path("properties")) {
       if (verdict.equals(Verdict.VALID.label())
-          || !property.path("verdict").asText().equals(verdict)) {
+          || !property.path("verdict").asString("").equals(verdict)) {
         continue;
       }
       List<JsonNode> findings = Streams.stream(property.path("findings")).toList();
       int most = details ? findings.size() : isInvalid ? 1 : MAX_DOUBTS;
       lines.add("");
       for (JsonNode finding : Iterables.limit(findings, most)) {
-        lines.add(name(property) + ": " + finding.path("sentence").asText());
+        lines.add(name(property) + ": " + finding.path("sentence").asString(""));
         List<String> evidence = new ArrayList<>();
         boolean isNew = true;
         for (String line : texts(finding.path("evidence"))) {
@@ -120,7 +120,7 @@ public final class ResultText {
   }
 
   private static List<String> texts(Iterable<JsonNode> values) {
-    return Streams.stream(values).map(JsonNode::asText).toList();
+    return Streams.stream(values).map(JsonNode::asString).toList();
   }
 
   private static List<String> formatDetailTables(JsonNode run) {
@@ -138,7 +138,7 @@ public final class ResultText {
       texts(run.path("reception")).forEach(sentence -> table.row("  " + sentence));
     }
     JsonNode transfers = run.path("transfers");
-    if (transfers.path("sent").asLong() > 0) {
+    if (transfers.path("sent").asLong(0) > 0) {
       table
           .row("")
           .row(
@@ -152,17 +152,18 @@ public final class ResultText {
       for (JsonNode one : traffic) {
         table.row(
             "",
-            one.path("node").asText(),
-            "sent " + Quantities.formatBytes(one.path("sent_bytes").asLong()),
-            "received " + Quantities.formatBytes(one.path("received_bytes").asLong()));
+            one.path("node").asString(""),
+            "sent " + Quantities.formatBytes(one.path("sent_bytes").asLong(0)),
+            "received " + Quantities.formatBytes(one.path("received_bytes").asLong(0)));
       }
     }
     table.row("").row("Properties");
     Map<String, List<String>> idle = new TreeMap<>();
     for (JsonNode property : run.path("properties")) {
-      if (property.path("verdict").asText().equals(Verdict.NOT_CHECKED.label())) {
+      if (property.path("verdict").asString("").equals(Verdict.NOT_CHECKED.label())) {
         String why = property.path("findings").isEmpty() ? "nothing arose" : "no relays";
-        idle.computeIfAbsent(why, first -> new ArrayList<>()).add(property.path("name").asText());
+        idle.computeIfAbsent(why, first -> new ArrayList<>())
+            .add(property.path("name").asString(""));
       } else {
         addPropertyRow(property, table);
       }
@@ -175,20 +176,20 @@ public final class ResultText {
   private static List<String> formatFilesAndCommands(JsonNode run) {
     Table files = new Table().row("");
     if (!run.path("culprits").isEmpty()) {
-      List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asText).toList();
+      List<String> names = Streams.stream(run.path("culprits")).map(JsonNode::asString).toList();
       files.row("Culprits", String.join(", ", names));
     }
     for (String key : List.of("Report", "Smallest", "Replay")) {
       JsonNode value = run.path(key.toLowerCase(Locale.ROOT));
-      if (value.isTextual()) {
-        files.row(key, value.asText());
+      if (value.isString()) {
+        files.row(key, value.asString(""));
       }
     }
 
     if (run.hasNonNull("diagnosis") && run.hasNonNull("report") && mode(run) == Mode.SIM) {
       files.row(
           "Inspect",
-          run.path("replay").asText() + " --until " + formatMoment(run.path("diagnosis")));
+          run.path("replay").asString("") + " --until " + formatMoment(run.path("diagnosis")));
     }
     return files.lines();
   }
@@ -203,13 +204,13 @@ public final class ResultText {
     if (!found.isObject()) {
       return List.of();
     }
-    JsonNode operation = result.path("operations").path(found.path("operation").asInt() - 1);
+    JsonNode operation = result.path("operations").path(found.path("operation").asInt(0) - 1);
     String during =
         ", operation %s (%s): %s"
             .formatted(
-                operation.path("number").asText(),
+                operation.path("number").asString(""),
                 name(operation),
-                operation.path("outcome").asText());
+                operation.path("outcome").asString(""));
     Table table =
         new Table().row("At " + formatMoment(found) + (operation.isObject() ? during : ""));
     JsonNode command = found.path("command");
@@ -218,10 +219,10 @@ public final class ResultText {
           "  Last command ("
               + formatMoment(command)
               + ", "
-              + command.path("ending").asText()
+              + command.path("ending").asString("")
               + "): "
-              + command.path("line").asText());
-      List<String> output = Streams.stream(command.path("output")).map(JsonNode::asText).toList();
+              + command.path("line").asString(""));
+      List<String> output = Streams.stream(command.path("output")).map(JsonNode::asString).toList();
       Diagnosis.excerpt(output, MAX_OUTPUT_LINES).forEach(line -> table.row("  | " + line));
     }
     Set<String> named = new HashSet<>();
@@ -238,16 +239,16 @@ public final class ResultText {
       table.row(
           "",
           name(node),
-          node.path("state").asText() + (conditions.isEmpty() ? "; no conditions" : ""));
+          node.path("state").asString("") + (conditions.isEmpty() ? "; no conditions" : ""));
       for (JsonNode one : conditions) {
         table.row(
             "",
             "",
             "%s %s: %s"
                 .formatted(
-                    one.path("severity").asText(),
-                    one.path("code").asText(),
-                    one.path("sentence").asText()));
+                    one.path("severity").asString(""),
+                    one.path("code").asString(""),
+                    one.path("sentence").asString("")));
       }
     }
     if (nodes.size() > most) {
@@ -257,26 +258,27 @@ public final class ResultText {
   }
 
   private static boolean isOperationNotDone(JsonNode operation) {
-    return !operation.path("outcome").asText().equals(OperationOutcome.DONE.label());
+    return !operation.path("outcome").asString("").equals(OperationOutcome.DONE.label());
   }
 
   private static String formatMoment(JsonNode timed) {
-    return Durations.formatExact(timed.path("millis").asLong());
+    return Durations.formatExact(timed.path("millis").asLong(0));
   }
 
   private static void addOperationRow(JsonNode one, Table table) {
-    String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong() / 1_000.0);
-    table.row("", one.path("number").asText(), name(one), time + one.path("outcome").asText());
+    String time = String.format(Locale.ROOT, "%.1f s, ", one.path("millis").asLong(0) / 1_000.0);
+    table.row(
+        "", one.path("number").asString(""), name(one), time + one.path("outcome").asString(""));
     one.path("reason")
-        .asText()
+        .asString("")
         .lines()
         .limit(1)
         .forEach(reason -> table.row("", "", "  " + reason));
   }
 
   private static void addRuleRow(JsonNode rule, JsonNode run, Table table) {
-    long fired = rule.path("fired").asLong();
-    String idle = run.path("verdict").asText().equals("unknown") ? "UNKNOWN" : "-";
+    long fired = rule.path("fired").asLong(0);
+    String idle = run.path("verdict").asString("").equals("unknown") ? "UNKNOWN" : "-";
     table.row(
         "",
         fired > 0 ? "ok" : idle,
@@ -285,9 +287,9 @@ public final class ResultText {
   }
 
   private static void addPropertyRow(JsonNode property, Table table) {
-    long checked = property.path("checked").asLong();
+    long checked = property.path("checked").asLong(0);
     String mark =
-        switch (property.path("verdict").asText()) {
+        switch (property.path("verdict").asString("")) {
           case "valid" -> "ok";
           case "invalid" -> "VIOLATED";
           default -> "UNKNOWN";
@@ -300,11 +302,11 @@ public final class ResultText {
   }
 
   private static String name(JsonNode row) {
-    return row.path("name").asText();
+    return row.path("name").asString("");
   }
 
   private static Mode mode(JsonNode run) {
-    return Labeled.of(Mode.class, run.path("mode").asText()).orElse(Mode.REAL);
+    return Labeled.of(Mode.class, run.path("mode").asString("")).orElse(Mode.REAL);
   }
 
   private static String formatTimes(long count) {
@@ -315,7 +317,7 @@ public final class ResultText {
   public static String nextStep(JsonNode run) {
     boolean simulated = mode(run) != Mode.REAL;
     return "Next: "
-        + switch (run.path("verdict").asText()) {
+        + switch (run.path("verdict").asString("")) {
           case "valid" ->
               "open the report in a browser"
                   + (simulated ? ", or try other seeds with --runs 20." : ".");

@@ -93,7 +93,7 @@ final class StandInUpgrade {
                 "upgrade propose --yes --wait --params %s --activation-height %s --home %s",
                 target, activation, first.home())
             .path("proposal_id")
-            .asText();
+            .asString("");
     await("the rebuilt genesis", node -> node.has("governor", "genesis-rebuilt"));
     network
         .members()

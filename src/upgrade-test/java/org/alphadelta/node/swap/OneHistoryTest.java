@@ -129,7 +129,7 @@ class OneHistoryTest {
     assertThat(
             cli.type("upgrade status --home %s -o json", home.root())
                 .json()
-                .findValuesAsText("step"))
+                .findValuesAsString("step"))
         .containsExactly("handed-over");
   }
 

@@ -51,7 +51,7 @@ class UncountedVoteTest {
             cli.type("journal diff %s %s -o json", home, other)
                 .json()
                 .at("/own_votes/0/a")
-                .asText())
+                .asString())
         .isEqualTo("no");
   }
 

@@ -111,7 +111,7 @@ record HandoverChecks(CliContext context, HomeLayout home, Optional<Launcher> la
 
   private static Optional<String> readField(String json, String pointer) {
     try {
-      return Optional.ofNullable(Json.parse(json).at(pointer).textValue());
+      return Optional.ofNullable(Json.parse(json).at(pointer).stringValue());
     } catch (Json.MalformedException noJson) {
       return Optional.empty();
     }

@@ -1,9 +1,9 @@
 package org.alphadelta.node.swap;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.GenesisPairId;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The file {@code upgrade-info.json}, which the node writes at the end of an upgrade to mainnet. It

@@ -2,7 +2,6 @@ package org.alphadelta.journal.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.consensus.message.Evidence;
 import org.alphadelta.protocol.consensus.message.Offence;
 import org.alphadelta.protocol.genesis.GenesisEvent;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Explains how a node joined its network, the evidence that it has, and what happened at a given
@@ -149,7 +149,7 @@ public final class NodeStories {
 
   private static boolean mentionsHeight(JsonNode json, String height) {
     for (Map.Entry<String, JsonNode> field : json.properties()) {
-      if (field.getKey().endsWith("height") && field.getValue().asText().equals(height)) {
+      if (field.getKey().endsWith("height") && field.getValue().asString("").equals(height)) {
         return true;
       }
     }

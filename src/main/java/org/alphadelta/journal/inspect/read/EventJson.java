@@ -1,9 +1,5 @@
 package org.alphadelta.journal.inspect.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -19,6 +15,10 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.protocol.governance.CastBallot;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Renders a journal event as JSON, with one field per Java record component. Bytes, hashes, keys
@@ -47,12 +47,12 @@ public final class EventJson {
 
   private static JsonNode render(Object value, boolean hasNumbers) {
     return switch (value) {
-      case Bytes bytes -> JSON.textNode(bytes.hex());
-      case Hash hash -> JSON.textNode(hash.hex());
-      case ValidatorId validator -> JSON.textNode(validator.hex());
-      case PublicKey key -> JSON.textNode(key.hex());
-      case Signature signature -> JSON.textNode(signature.bytes().hex());
-      case Cid cid -> JSON.textNode(cid.toString());
+      case Bytes bytes -> JSON.stringNode(bytes.hex());
+      case Hash hash -> JSON.stringNode(hash.hex());
+      case ValidatorId validator -> JSON.stringNode(validator.hex());
+      case PublicKey key -> JSON.stringNode(key.hex());
+      case Signature signature -> JSON.stringNode(signature.bytes().hex());
+      case Cid cid -> JSON.stringNode(cid.toString());
       case Integer number -> JSON.numberNode(number);
       case Long number when hasNumbers -> JSON.numberNode(number);
       case Boolean truth -> JSON.booleanNode(truth);
@@ -62,7 +62,7 @@ public final class EventJson {
       case CastBallot cast ->
           renderRecord(cast, hasNumbers).without("changes"); // the journal does not record it
       case Record record -> renderRecord(record, hasNumbers);
-      default -> JSON.textNode(value.toString());
+      default -> JSON.stringNode(value.toString());
     };
   }
 

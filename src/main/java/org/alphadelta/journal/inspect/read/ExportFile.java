@@ -1,7 +1,5 @@
 package org.alphadelta.journal.inspect.read;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.journal.JournalRecord;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads an exported journal, which has one record per line as written by {@link
@@ -174,10 +174,8 @@ public final class ExportFile implements RecordSource {
   private static JournalRecord parseLine(byte[] line) {
     try {
       return RecordJson.parse(JSON.readTree(line));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new IllegalArgumentException("invalid JSON", e);
-    } catch (IOException e) {
-      throw new IllegalStateException("unexpected I/O error while parsing a byte array", e);
     }
   }
 

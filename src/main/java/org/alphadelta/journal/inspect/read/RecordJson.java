@@ -1,8 +1,5 @@
 package org.alphadelta.journal.inspect.read;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +13,9 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Converts a journal record to JSON and back. The JSON includes the raw payload, so that a client
@@ -110,16 +110,16 @@ public final class RecordJson {
       String path, JsonNode value, Map<String, String> names, ObjectNode flat) {
     if (value.isObject()) {
       value.forEachEntry((key, inner) -> flatten(path + "_" + key, inner, names, flat));
-    } else if (value.path(0).isContainerNode()) {
+    } else if (value.path(0).isContainer()) {
       for (int i = 0; i < value.size(); i++) {
         flatten(path + "_" + i, value.path(i), names, flat);
       }
     } else {
       List<String> texts =
           value.isArray()
-              ? value.valueStream().map(JsonNode::asText).toList()
-              : List.of(value.asText());
-      flat.set(path, value.isArray() ? flat.textNode(String.join(",", texts)) : value);
+              ? value.valueStream().map(one -> one.asString("null")).toList()
+              : List.of(value.asString(""));
+      flat.set(path, value.isArray() ? flat.stringNode(String.join(",", texts)) : value);
       if (texts.stream().anyMatch(names::containsKey)) {
         flat.put(
             path + "_name",
@@ -161,8 +161,12 @@ public final class RecordJson {
         Bytes.ofHex(requireText(json, "payload")),
         requireNumber(json, "time_millis"),
         Hash.ofHex(requireText(json, "link")),
-        Optional.ofNullable(json.get("correlation")).map(JsonNode::asText).map(Correlation::parse),
-        Optional.ofNullable(json.get("cause")).map(JsonNode::asText).map(EventId::parse));
+        findText(json, "correlation").map(Correlation::parse),
+        findText(json, "cause").map(EventId::parse));
+  }
+
+  private static Optional<String> findText(JsonNode json, String field) {
+    return json.has(field) ? Optional.of(requireText(json, field)) : Optional.empty();
   }
 
   private static long requireNumber(JsonNode json, String field) {
@@ -176,9 +180,9 @@ public final class RecordJson {
 
   private static String requireText(JsonNode json, String field) {
     JsonNode value = json.get(field);
-    if (value == null || !value.isTextual()) {
+    if (value == null || !value.isString()) {
       throw new IllegalArgumentException("the record has no string field named " + field);
     }
-    return value.asText();
+    return value.stringValue();
   }
 }

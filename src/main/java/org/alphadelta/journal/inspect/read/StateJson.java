@@ -1,12 +1,6 @@
 package org.alphadelta.journal.inspect.read;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.util.TokenBuffer;
-import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -18,6 +12,10 @@ import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.journal.HashChain;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.TokenBuffer;
 
 /**
  * Streams the state of an event-sourced actor as JSON, field by field. Values with canonical bytes
@@ -36,10 +34,8 @@ public final class StateJson {
    */
   public static Hash hash(HashChain position, Object state) {
     HashedText text = new HashedText();
-    try (JsonGenerator out = JSON.getFactory().createGenerator(text)) {
+    try (JsonGenerator out = JSON.createGenerator(text)) {
       write(state, out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return Sha256.tagged("adn/journal-state", position.canonical(), text.hash.finish().bytes());
   }
@@ -48,15 +44,13 @@ public final class StateJson {
    * Returns a state as a tree. {@link #hash} does without one, because a node has little memory.
    */
   public static JsonNode of(Object state) {
-    try (TokenBuffer tokens = new TokenBuffer(JSON, false)) {
+    try (TokenBuffer tokens = TokenBuffer.forGeneration()) {
       write(state, tokens);
-      return JSON.readTree(tokens.asParser());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      return JSON.readTree(tokens);
     }
   }
 
-  private static void write(Object value, JsonGenerator out) throws IOException {
+  private static void write(Object value, JsonGenerator out) {
     switch (value) {
       case Canonical canonical -> out.writeTree(EventJson.of(canonical));
       case Enum<?> member -> out.writeTree(EventJson.of(member));
@@ -65,7 +59,7 @@ public final class StateJson {
       case Map<?, ?> map -> {
         out.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          out.writeFieldName(toFieldName(entry.getKey()));
+          out.writeName(toFieldName(entry.getKey()));
           write(entry.getValue(), out);
         }
         out.writeEndObject();
@@ -89,11 +83,11 @@ public final class StateJson {
    */
   private static String toFieldName(Object key) {
     JsonNode node = of(key);
-    return node.isValueNode() ? node.asText() : node.toString();
+    return node.asStringOpt().orElseGet(node::toString);
   }
 
   /** Writes an object's fields. An object with a single field is written as that field's value. */
-  private static void writeFields(Object value, JsonGenerator out) throws IOException {
+  private static void writeFields(Object value, JsonGenerator out) {
     List<Field> fields =
         Arrays.stream(value.getClass().getDeclaredFields())
             .filter(field -> !Modifier.isStatic(field.getModifiers()))
@@ -104,7 +98,7 @@ public final class StateJson {
     }
     out.writeStartObject();
     for (Field field : fields) {
-      out.writeFieldName(field.getName());
+      out.writeName(field.getName());
       write(fieldValue(value, field), out);
     }
     out.writeEndObject();

@@ -1,15 +1,15 @@
 package org.alphadelta.node.api.admin;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.Tagged;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Describes a choice of records as {@code oneOf}, with the discriminator {@code type}. */
 final class Alternatives {
@@ -54,14 +54,15 @@ final class Alternatives {
   /** Adds the schema of each variant to the definitions, which must have that of its record. */
   void addDefinitions(ObjectNode definitions) {
     for (Variant variant : used) {
-      ObjectNode schema = definitions.required(JsonSchemas.name(variant.type())).deepCopy();
+      ObjectNode schema =
+          definitions.required(JsonSchemas.name(variant.type())).deepCopy().asObject();
       ObjectNode tag = schema.withObjectProperty("properties").putObject(TAG);
       tag.put("type", "string").putArray("enum").add(variant.tag());
       definitions.set(variant.name(), schema);
     }
     // A Jackson client accepts null in an optional field only if the choice itself has this mark.
     for (JsonNode optional : definitions.findValues("anyOf")) {
-      String name = optional.findPath("$ref").asText().replaceFirst(".*/", "");
+      String name = optional.findPath("$ref").asString("").replaceFirst(".*/", "");
       if (definitions.path(name).has("oneOf")) {
         definitions.withObjectProperty(name).put("x-nullable", true);
       }

@@ -2,10 +2,6 @@ package org.alphadelta.node.api.admin;
 
 import com.fasterxml.classmate.ResolvedType;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.victools.jsonschema.generator.CustomDefinition;
 import com.github.victools.jsonschema.generator.FieldScope;
 import com.github.victools.jsonschema.generator.Option;
@@ -15,8 +11,8 @@ import com.github.victools.jsonschema.generator.SchemaGenerationContext;
 import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaVersion;
-import com.github.victools.jsonschema.module.jackson.JacksonModule;
 import com.github.victools.jsonschema.module.jackson.JacksonOption;
+import com.github.victools.jsonschema.module.jackson.JacksonSchemaModule;
 import com.google.common.base.CaseFormat;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +24,10 @@ import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.node.api.json.Json;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Derives JSON schemas from the API's Java record types, following the mapping rules of {@link
@@ -70,7 +70,7 @@ final class JsonSchemas {
     var config =
         new SchemaGeneratorConfigBuilder(SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
             .with(
-                new JacksonModule(
+                new JacksonSchemaModule(
                     JacksonOption.SKIP_SUBTYPE_LOOKUP, JacksonOption.IGNORE_TYPE_INFO_TRANSFORM))
             .with(Option.DEFINITIONS_FOR_ALL_OBJECTS, Option.FLATTENED_ENUMS_FROM_TOSTRING)
             .with(
@@ -86,7 +86,7 @@ final class JsonSchemas {
     config
         .forFields()
         .withPropertyNameOverrideResolver(
-            field -> PropertyNamingStrategies.SnakeCaseStrategy.INSTANCE.translate(field.getName()))
+            field -> PropertyNamingStrategies.SNAKE_CASE.nameForField(null, null, field.getName()))
         .withTargetTypeOverridesResolver(JsonSchemas::writtenType)
         .withRequiredCheck(field -> !mayBeAbsent(field) && !isOptionalInRequest(field))
         .withNullableCheck(
@@ -124,7 +124,7 @@ final class JsonSchemas {
   /** Puts an enum's name before its constants, because those of all enums share a scope in Go. */
   private static void addEnumConstantNames(String name, ObjectNode schema) {
     for (JsonNode label : schema.path("enum")) {
-      String constant = CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, label.asText());
+      String constant = CaseFormat.LOWER_HYPHEN.to(CaseFormat.UPPER_CAMEL, label.asString(""));
       schema.withArrayProperty("x-enum-varnames").add(name + constant);
     }
   }

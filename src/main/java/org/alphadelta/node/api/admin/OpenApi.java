@@ -1,8 +1,5 @@
 package org.alphadelta.node.api.admin;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +15,9 @@ import org.alphadelta.node.api.json.NodeApi.ReadyJson;
 import org.alphadelta.node.api.json.RequestApi.ProblemJson;
 import org.alphadelta.node.api.routes.ChainRoutes;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Generates the OpenAPI 3.1 document of a port from its operations and their JSON records. */
 public final class OpenApi {

@@ -1,7 +1,5 @@
 package org.alphadelta.node.api.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.google.common.base.CaseFormat;
 import java.lang.reflect.RecordComponent;
 import java.util.HexFormat;
@@ -23,6 +21,8 @@ import org.alphadelta.node.api.json.AccessApi.Scope;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.runtime.RequestDeadline;
 import org.alphadelta.protocol.ledger.pool.Source;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * An HTTP request, with methods that parse its parts. These methods throw a {@link
@@ -221,7 +221,7 @@ public record Call(
       for (RecordComponent field : type.getRecordComponents()) {
         if (jsonKey(field).equals(e.field())) {
           JsonNode value = json.path(e.field());
-          String text = value.isTextual() ? value.textValue() : value.toString();
+          String text = value.isString() ? value.stringValue() : value.toString();
           String found = value.isMissingNode() ? "no field " + e.field() : truncate(text);
           throw Problem.malformed(e.field(), found, Json.describeExpectedFormat(field))
               .toException();

@@ -4,29 +4,7 @@ import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.google.common.primitives.Primitives;
-import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.RecordComponent;
@@ -50,6 +28,28 @@ import org.alphadelta.core.chain.DisplayName;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.Rationale;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.ser.std.ToStringSerializerBase;
 
 /**
  * Reads and writes the records of this package.
@@ -119,11 +119,7 @@ public final class Json {
 
   /** Returns the value as compact JSON in UTF-8. */
   public static Bytes write(Object value) {
-    try {
-      return Bytes.of(MAPPER.writeValueAsBytes(value));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot write " + value.getClass() + " as JSON", e);
-    }
+    return Bytes.of(MAPPER.writeValueAsBytes(value));
   }
 
   /** Returns the value as a JSON tree, for callers that add keys or print it themselves. */
@@ -141,7 +137,7 @@ public final class Json {
       if (MAPPER.readTree(text) instanceof ObjectNode object) {
         return object;
       }
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       throw new MalformedException("");
     }
     throw new MalformedException("");
@@ -164,7 +160,8 @@ public final class Json {
                     .maxTokenCount(MAX_SAVED_TOKENS)
                     .build())
             .build();
-    JsonMapper mapper = new JsonMapper(strict);
+    JsonMapper mapper =
+        JsonMapper.builder(strict).disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
     try (JsonParser in = mapper.createParser(content.toArray())) {
       while (in.nextToken() != null) {
         if (!in.hasToken(JsonToken.START_OBJECT) || objects.size() == most) {
@@ -172,7 +169,7 @@ public final class Json {
         }
         objects.add(mapper.readTree(in));
       }
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       throw new MalformedException("");
     }
     return objects;
@@ -204,21 +201,20 @@ public final class Json {
   private static <T> T bind(JsonNode json, JavaType type) {
     try {
       return MAPPER.treeToValue(json, type);
-    } catch (JsonProcessingException e) {
-      List<JsonMappingException.Reference> path =
-          e instanceof JsonMappingException at ? at.getPath() : List.of();
+    } catch (JacksonException e) {
       throw new MalformedException(
-          path.stream()
-              .map(step -> Objects.toString(step.getFieldName(), "" + step.getIndex()))
+          e.getPath().stream()
+              .map(step -> Objects.toString(step.getPropertyName(), "" + step.getIndex()))
               .collect(Collectors.joining(".")));
     }
   }
 
   /** Returns the keys that a record without unwrapped components can have. */
   public static List<String> keys(Class<? extends Record> type) {
-    return MAPPER
-        .getSerializationConfig()
-        .introspect(MAPPER.constructType(type))
+    JavaType record = MAPPER.constructType(type);
+    ClassIntrospector classes = MAPPER.serializationConfig().classIntrospectorInstance();
+    return classes
+        .introspectForSerialization(record, classes.introspectClassAnnotations(record))
         .findProperties()
         .stream()
         .map(BeanPropertyDefinition::getName)
@@ -264,20 +260,15 @@ public final class Json {
     StreamReadConstraints limits =
         StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build();
     return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
-        .addModules(values, new Jdk8Module())
+        .addModule(values)
         .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
         .withConfigOverride(long.class, type -> type.setFormat(string))
         .withConfigOverride(Long.class, type -> type.setFormat(string))
         .withConfigOverride(
-            List.class, type -> type.setSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL)))
-        .enable(SerializationFeature.WRITE_ENUMS_USING_TO_STRING)
-        .enable(
-            DeserializationFeature.READ_ENUMS_USING_TO_STRING,
-            DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
-            DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
-            DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            List.class, type -> type.setNullHandling(JsonSetter.Value.forContentNulls(Nulls.FAIL)))
+        .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
+        .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
         .build();
   }
@@ -288,8 +279,6 @@ public final class Json {
     module.addSerializer(
         type,
         new ToStringSerializerBase(type) {
-          private static final long serialVersionUID = 1L;
-
           @Override
           public String valueToString(Object value) {
             return print.apply(type.cast(value));
@@ -297,15 +286,15 @@ public final class Json {
         });
   }
 
-  private static <T> JsonDeserializer<T> stringDeserializer(
+  private static <T> ValueDeserializer<T> stringDeserializer(
       Function<String, T> parse, boolean allowsNumber) {
-    return new JsonDeserializer<>() {
+    return new ValueDeserializer<>() {
       @Override
-      public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+      public T deserialize(JsonParser in, DeserializationContext context) {
         if (!allowsNumber && !in.hasToken(JsonToken.VALUE_STRING)) {
-          throw JsonMappingException.from(in, "not a string");
+          throw DatabindException.from(in, "not a string");
         }
-        return parse.apply(in.getText());
+        return parse.apply(in.getString());
       }
     };
   }

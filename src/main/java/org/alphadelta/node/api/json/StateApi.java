@@ -4,7 +4,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_ABSENT;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
@@ -28,6 +27,7 @@ import org.alphadelta.protocol.ledger.state.Mappings;
 import org.alphadelta.protocol.ledger.state.Receipt;
 import org.alphadelta.protocol.ledger.state.StateProof;
 import org.alphadelta.protocol.ledger.tree.StateKey;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /** Entries of the chain state and their Merkle proofs. */
 public interface StateApi {

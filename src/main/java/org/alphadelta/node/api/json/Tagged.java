@@ -1,11 +1,10 @@
 package org.alphadelta.node.api.json;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import com.google.common.base.CaseFormat;
-import java.io.IOException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 
 /**
  * A record in a place where several kinds of record can stand. The key {@code type} precedes the
@@ -23,11 +22,10 @@ public record Tagged(String type, @JsonUnwrapped Record value) {
   }
 
   /** Tags the value of a field. */
-  static final class TagSerializer extends JsonSerializer<Record> {
+  static final class TagSerializer extends ValueSerializer<Record> {
     @Override
-    public void serialize(Record value, JsonGenerator out, SerializerProvider provider)
-        throws IOException {
-      provider.defaultSerializeValue(of(value), out);
+    public void serialize(Record value, JsonGenerator out, SerializationContext context) {
+      context.writeValue(out, of(value));
     }
   }
 }

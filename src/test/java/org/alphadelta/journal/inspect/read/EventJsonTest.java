@@ -17,7 +17,7 @@ class EventJsonTest {
       EventJson.renderWithNumericLongs(value)
           .forEachEntry(
               (name, field) ->
-                  assertThat(field.isTextual())
+                  assertThat(field.isString())
                       .as(name)
                       .isEqualTo(name.matches("amount|.*_fee|type|recipient|memo|nonce")));
     }

@@ -13,8 +13,6 @@ import static org.alphadelta.journal.inspect.Histories.tally;
 import static org.alphadelta.journal.inspect.Histories.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +48,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 class JournalVerifierTest {
   private static final JournalVerifier VERIFIER =
@@ -289,7 +289,7 @@ class JournalVerifierTest {
     for (JournalRecord record : new History().records()) {
       ObjectNode json = RecordJson.toDisplayJson(record, Histories.CODECS);
       assertThat(RecordJson.parse(mapper.readTree(json.toString()))).isEqualTo(record);
-      assertThat(json.get("sentence").asText()).endsWith(".");
+      assertThat(json.get("sentence").asString()).endsWith(".");
     }
     List<JournalRecord> records = new History().records();
     ObjectNode vote =

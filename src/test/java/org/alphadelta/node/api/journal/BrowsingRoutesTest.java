@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 @Tag("slow")
 class BrowsingRoutesTest {
@@ -65,7 +65,7 @@ class BrowsingRoutesTest {
   @Test
   void theStartOfTheNewestPageYieldsOnlyLaterEvents() {
     journal.records.addAll(Histories.records());
-    String start = get("events?limit=1").path("start").asText();
+    String start = get("events?limit=1").path("start").asString();
     journal.records.add(record("node", 1, 5, Optional.empty()));
 
     assertThat(ids(get("events?order=oldest&cursor=" + start), "events")).containsExactly("node 1");
@@ -84,7 +84,7 @@ class BrowsingRoutesTest {
   void aCursorOfALostHistoryIsAGap() {
     journal.records.add(record("node", 1, 1, Optional.empty()));
     journal.records.add(record("governor", 1, 2, Optional.empty()));
-    String resumed = "events?order=oldest&cursor=" + get("events").path("start").asText();
+    String resumed = "events?order=oldest&cursor=" + get("events").path("start").asString();
     assertThat(get(resumed).path("gap").asBoolean()).isFalse();
 
     journal.records.removeLast();
@@ -124,7 +124,7 @@ class BrowsingRoutesTest {
     JsonNode report =
         Awaitility.await().until(() -> get("missed").path("report"), JsonNode::isObject);
     assertThat(report.path("omitted").asInt()).isEqualTo(50);
-    assertThat(report.at("/incidents/0/cause").asText()).isEqualTo("disk");
+    assertThat(report.at("/incidents/0/cause").asString()).isEqualTo("disk");
     assertThat(report.at("/incidents/0/until_millis").isNumber()).isTrue();
 
     journal.read.set(0);
@@ -182,7 +182,7 @@ class BrowsingRoutesTest {
     journal.records.add(record("governor", 3, 2, Optional.empty()));
     assertThat(all("order=oldest")).containsExactly("governor 1", "governor 2", "governor 3");
     assertThat(all("order=newest")).containsExactly("governor 3", "governor 2", "governor 1");
-    assertThat(get("streams/governor/events/2").at("/event/reading").asText())
+    assertThat(get("streams/governor/events/2").at("/event/reading").asString())
         .isEqualTo("unreadable");
     assertThat(get("streams/governor/events/1").path("intact").asBoolean()).isTrue();
     assertThat(get("streams/governor/events/3").path("intact").asBoolean()).isFalse();
@@ -216,7 +216,7 @@ class BrowsingRoutesTest {
     String target = "explain/proposal?id=" + Histories.REJECTED.hex().substring(0, 6);
     journal.wholeReads.set(0);
 
-    assertThat(done(target).findValuesAsText("text"))
+    assertThat(done(target).findValuesAsString("text"))
         .isNotEmpty()
         .isEqualTo(Json.mapList(story.sentences(), Story.Sentence::text));
     assertThat(done(target).path("current").asBoolean()).isTrue();
@@ -231,8 +231,8 @@ class BrowsingRoutesTest {
     journal.records.addAll(Histories.records());
     journal.records.removeIf(record -> record.id().equals(new EventId("governor", 3)));
 
-    assertThat(done("verification").at("/result/verdict").asText()).isEqualTo("wrong");
-    assertThat(done("verification").findValuesAsText("event")).contains("governor 4");
+    assertThat(done("verification").at("/result/verdict").asString()).isEqualTo("wrong");
+    assertThat(done("verification").findValuesAsString("event")).contains("governor 4");
     assertThat(journal.wholeReads).hasValue(1);
   }
 
@@ -265,7 +265,7 @@ class BrowsingRoutesTest {
     return await()
         .atMost(Duration.ofMinutes(1))
         .pollDelay(Duration.ZERO)
-        .until(() -> get(target), json -> json.path("state").asText().equals("done"));
+        .until(() -> get(target), json -> json.path("state").asString().equals("done"));
   }
 
   /** Returns the ids of all pages. */
@@ -273,14 +273,14 @@ class BrowsingRoutesTest {
     JsonNode page = get("events?" + query);
     List<String> ids = new ArrayList<>(ids(page, "events"));
     while (page.path("more").asBoolean()) {
-      page = get("events?" + query + "&cursor=" + page.path("next").asText());
+      page = get("events?" + query + "&cursor=" + page.path("next").asString());
       ids.addAll(ids(page, "events"));
     }
     return ids;
   }
 
   private static List<String> ids(JsonNode json, String list) {
-    return json.path(list).valueStream().map(entry -> entry.path("id").asText()).toList();
+    return json.path(list).valueStream().map(entry -> entry.path("id").asString()).toList();
   }
 
   private JsonNode get(String target) {

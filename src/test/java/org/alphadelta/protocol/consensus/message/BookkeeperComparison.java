@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,6 +12,7 @@ import org.alphadelta.protocol.consensus.Itf;
 import org.alphadelta.protocol.consensus.TraceTally;
 import org.alphadelta.protocol.consensus.round.VoteCount;
 import org.alphadelta.protocol.consensus.round.VoteKeeper;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Compares the specification's vote bookkeeper with our vote keeper after every vote: rounds,
@@ -99,7 +99,7 @@ final class BookkeeperComparison {
     }
     SortedSet<String> voters = new TreeSet<>();
     Itf.set(count.path("votesAddresses"))
-        .forEach(a -> voters.add(KeeperTraces.key(a.asText()).hex()));
+        .forEach(a -> voters.add(KeeperTraces.key(a.asString()).hex()));
     return words(values, voters, Itf.number(count.path("totalWeight")));
   }
 
@@ -121,7 +121,7 @@ final class BookkeeperComparison {
 
   private static SortedMap<String, Integer> weighed(JsonNode map) {
     SortedMap<String, Integer> weights = new TreeMap<>();
-    Itf.map(map).forEach(p -> weights.put(p.path(0).asText(), Itf.number(p.path(1))));
+    Itf.map(map).forEach(p -> weights.put(p.path(0).asString(), Itf.number(p.path(1))));
     return weights;
   }
 }

@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +7,7 @@ import java.util.TreeMap;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.protocol.consensus.Itf;
 import org.alphadelta.protocol.consensus.round.VoteKeeper;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reconstructs the votes that a validator received before it started a height. The trace only
@@ -65,7 +65,7 @@ public record Inbox(Committee committee, List<SignedVote> possible, int deliveri
       return keeper.hasQuorumFor(
           VoteType.PRECOMMIT,
           Itf.number(Itf.part(committed, 0)),
-          Optional.of(Itf.id(Itf.part(committed, 1).asText())));
+          Optional.of(Itf.id(Itf.part(committed, 1).asString())));
     }
     int round = keeper.rounds().isEmpty() ? 0 : keeper.rounds().getLast();
     boolean quorum =

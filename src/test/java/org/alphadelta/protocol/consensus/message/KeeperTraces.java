@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -14,6 +13,7 @@ import org.alphadelta.protocol.consensus.Itf;
 import org.alphadelta.protocol.consensus.TraceTally;
 import org.alphadelta.protocol.consensus.round.Threshold;
 import org.alphadelta.protocol.consensus.round.VoteKeeper;
+import tools.jackson.databind.JsonNode;
 
 /** Replays traces of the specification's vote keeper. */
 public final class KeeperTraces {
@@ -31,7 +31,7 @@ public final class KeeperTraces {
     JsonNode validators = states.getFirst().path("bookkeeper").path("validatorSet");
     SortedMap<PublicKey, Long> weights = new TreeMap<>();
     for (JsonNode pair : Itf.map(validators)) {
-      weights.put(key(pair.path(0).asText()), (long) Itf.number(pair.path(1)));
+      weights.put(key(pair.path(0).asString()), (long) Itf.number(pair.path(1)));
     }
     tally.compare(
         name + " step 0 output", "none", threshold(states.getFirst().path("lastEmitted")));
@@ -130,7 +130,7 @@ public final class KeeperTraces {
             Itf.number(v.path("height")) + 1L,
             Itf.number(v.path("round")),
             Itf.optionalId(v.path("valueId")),
-            key(v.path("srcAddress").asText())),
+            key(v.path("srcAddress").asString())),
         UNSIGNED);
   }
 
@@ -139,11 +139,11 @@ public final class KeeperTraces {
     return switch (Itf.tag(union)) {
       case "NoVKOutput" -> "none";
       case "PolkaValueVKOutput" ->
-          "polka " + Itf.number(Itf.part(v, 0)) + " " + Itf.id(Itf.part(v, 1).asText());
+          "polka " + Itf.number(Itf.part(v, 0)) + " " + Itf.id(Itf.part(v, 1).asString());
       case "PolkaNilVKOutput" -> "polka nil " + Itf.number(v);
       case "PolkaAnyVKOutput" -> "polka any " + Itf.number(v);
       case "PrecommitValueVKOutput" ->
-          "precommit " + Itf.number(Itf.part(v, 0)) + " " + Itf.id(Itf.part(v, 1).asText());
+          "precommit " + Itf.number(Itf.part(v, 0)) + " " + Itf.id(Itf.part(v, 1).asString());
       case "PrecommitAnyVKOutput" -> "precommit any " + Itf.number(v);
       case "SkipVKOutput" -> "skip " + Itf.number(v);
       default -> throw new IllegalArgumentException("unknown threshold " + union);

@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.message;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.alphadelta.protocol.consensus.round.RoundState;
 import org.alphadelta.protocol.consensus.round.RoundTraces;
 import org.alphadelta.protocol.consensus.round.RoundValue;
 import org.alphadelta.protocol.consensus.round.Validity;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One validator in a replayed trace: our driver, and the outputs of both drivers since the last
@@ -87,15 +87,15 @@ public final class Replica {
   }
 
   public void proposal(JsonNode p) {
-    Hash id = Itf.id(p.path("proposal").asText());
+    Hash id = Itf.id(p.path("proposal").asString());
     BlockProposal proposal =
         new BlockProposal(
             Itf.number(p.path("height")) + 1L,
             Itf.number(p.path("round")),
             id,
             Itf.round(p.path("validRound")),
-            KeeperTraces.key(p.path("srcAddress").asText()));
-    boolean valid = !p.path("proposal").asText().equals("invalid");
+            KeeperTraces.key(p.path("srcAddress").asString()));
+    boolean valid = !p.path("proposal").asString().equals("invalid");
     feed(
         new DriverInput.Validated(
             id,

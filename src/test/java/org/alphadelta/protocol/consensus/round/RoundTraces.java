@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.round;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import org.alphadelta.protocol.consensus.Itf;
 import org.alphadelta.protocol.consensus.TraceTally;
 import org.alphadelta.protocol.consensus.message.Step;
 import org.alphadelta.protocol.consensus.message.VoteType;
+import tools.jackson.databind.JsonNode;
 
 /** Replays traces of the specification's round state machine against {@link RoundState}. */
 public final class RoundTraces {
@@ -29,7 +29,7 @@ public final class RoundTraces {
     List<JsonNode> states = Itf.states(trace, "state", "input", "output");
     RoundState ours = state(states.getFirst().path("state"));
     tally.compare(name + " step 0 output", List.of(), output(states.getFirst().path("output")));
-    String self = states.getFirst().path("state").path("p").asText();
+    String self = states.getFirst().path("state").path("p").asString();
     for (int i = 1; i < states.size(); i++) {
       tally.step = i;
       JsonNode here = states.get(i);
@@ -40,7 +40,7 @@ public final class RoundTraces {
       RoundState after = state(here.path("state"));
       RoundInput input = input(here.path("input"), ours.height());
       String where = name + " step " + i + " " + here.path("input");
-      tally.compare(where + " process", self, here.path("state").path("p").asText());
+      tally.compare(where + " process", self, here.path("state").path("p").asString());
       tally.compare(where + " height", after.height(), ours.height());
       if (excused(ours, input)) {
         tally.excused++;
@@ -206,7 +206,7 @@ public final class RoundTraces {
     return switch (Itf.tag(union)) {
       case "NewRoundCInput" -> new RoundInput.NewRound(ours(v), false);
       case "NewRoundProposerCInput" -> new RoundInput.NewRound(ours(v), true);
-      case "ProposeValueCInput" -> new RoundInput.ProposeValue(Itf.id(v.asText()));
+      case "ProposeValueCInput" -> new RoundInput.ProposeValue(Itf.id(v.asString()));
       case "ProposalCInput" -> new RoundInput.Proposed(word(Itf.part(v, 1)));
       case "ProposalInvalidCInput" -> new RoundInput.ProposedInvalid();
       case "ProposalAndPolkaPreviousAndValidCInput" ->
@@ -218,7 +218,7 @@ public final class RoundTraces {
       case "PrecommitAnyCInput" -> new RoundInput.PrecommitAny();
       case "ProposalAndCommitAndValidCInput" ->
           new RoundInput.ProposalAndPrecommitQuorum(
-              ours(Itf.part(v, 0)), Itf.id(Itf.part(v, 1).asText()));
+              ours(Itf.part(v, 0)), Itf.id(Itf.part(v, 1).asString()));
       case "RoundSkipCInput" -> new RoundInput.Skip(ours(v));
       case "TimeoutProposeCInput" -> timeout(v, TimeoutKind.PROPOSE);
       case "TimeoutPrevoteCInput" -> timeout(v, TimeoutKind.PREVOTE);
@@ -254,10 +254,10 @@ public final class RoundTraces {
           List.of(
               proposal(
                   Itf.number(v.path("round")),
-                  Itf.id(v.path("proposal").asText()),
+                  Itf.id(v.path("proposal").asString()),
                   Itf.round(v.path("validRound")),
                   Itf.number(v.path("height")),
-                  v.path("srcAddress").asText()));
+                  v.path("srcAddress").asString()));
       case "GetValueAndScheduleTimeoutOutput" ->
           List.of(
               get(Itf.number(Itf.part(v, 1)), Itf.number(Itf.part(v, 0))),
@@ -270,11 +270,11 @@ public final class RoundTraces {
                   + Itf.tag(v.path("voteType"))
                   + " "
                   + Itf.optionalId(v.path("valueId"))
-                  + by(Itf.number(v.path("height")), v.path("srcAddress").asText()));
+                  + by(Itf.number(v.path("height")), v.path("srcAddress").asString()));
       case "TimeoutOutput" ->
           List.of("arm " + Itf.number(Itf.part(v, 0)) + " " + Itf.tag(Itf.part(v, 1)));
       case "DecidedOutput" ->
-          List.of("decide " + Itf.number(Itf.part(v, 0)) + " " + Itf.id(Itf.part(v, 1).asText()));
+          List.of("decide " + Itf.number(Itf.part(v, 0)) + " " + Itf.id(Itf.part(v, 1).asString()));
       case "SkipRoundOutput" -> List.of("enter " + Itf.number(v));
       default -> throw new IllegalArgumentException("unknown output " + union);
     };

@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.round;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import org.alphadelta.protocol.consensus.message.Inbox;
 import org.alphadelta.protocol.consensus.message.KeeperTraces;
 import org.alphadelta.protocol.consensus.message.Replica;
 import org.alphadelta.protocol.consensus.message.SignedVote;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Replays traces of several validators. The specification's driver handles an external input in
@@ -45,15 +45,15 @@ public final class ScenarioTraces {
     name = trace;
     List<PublicKey> keys = new ArrayList<>();
     for (JsonNode pair : Itf.map(run.path("validatorSet"))) {
-      tally.compare(name + " weight of " + pair.path(0).asText(), 1, Itf.number(pair.path(1)));
+      tally.compare(name + " weight of " + pair.path(0).asString(), 1, Itf.number(pair.path(1)));
     }
     Itf.map(run.path("validatorSet")).stream()
-        .map(p -> p.path(0).asText())
+        .map(p -> p.path(0).asString())
         .sorted()
         .forEach(a -> keys.add(KeeperTraces.key(a)));
     committee = Committee.of(keys.stream().map(k -> new Member(k, Role.GOVERNOR)).toList());
     proposers = (height, round, members) -> keys.get((round + 1) % keys.size());
-    run.path("correct").forEach(a -> validators.put(a.asText(), replica(a.asText())));
+    run.path("correct").forEach(a -> validators.put(a.asString(), replica(a.asString())));
     JsonNode steps = run.path("steps");
     if (steps.isEmpty()) {
       throw new IllegalArgumentException("it has no steps");
@@ -75,10 +75,10 @@ public final class ScenarioTraces {
   }
 
   private void foresee(JsonNode step) {
-    if (step.path("kind").asText().equals("step")
+    if (step.path("kind").asString().equals("step")
         && Itf.tag(step.path("input")).equals("VoteDInput")) {
       validators
-          .get(step.path("validator").asText())
+          .get(step.path("validator").asString())
           .yetToConsume
           .add(Itf.value(step.path("input")));
     }
@@ -86,16 +86,16 @@ public final class ScenarioTraces {
 
   private void take(int index, JsonNode step) {
     tally.step = index;
-    switch (step.path("kind").asText()) {
+    switch (step.path("kind").asString()) {
       case "step" -> {
         told.step(where(index, step), step);
         step(index, step);
       }
       case "newHeight" -> {
         told.newHeight(name + " step " + index + " newHeight", step);
-        step.path("validators").forEach(a -> newHeight(a.asText(), step));
+        step.path("validators").forEach(a -> newHeight(a.asString(), step));
       }
-      case "env" -> step.path("validators").forEach(a -> validators.get(a.asText()).deliveries++);
+      case "env" -> step.path("validators").forEach(a -> validators.get(a.asString()).deliveries++);
       case "init" -> told.init(name + " step " + index + " init", step);
       case "noop" -> told.step(where(index, step), step);
       default ->
@@ -108,7 +108,7 @@ public final class ScenarioTraces {
         + " step "
         + index
         + " "
-        + step.path("validator").asText()
+        + step.path("validator").asString()
         + " "
         + Itf.tag(step.path("input"));
   }
@@ -121,7 +121,7 @@ public final class ScenarioTraces {
 
   private void step(int index, JsonNode step) {
     tally.steps++;
-    Replica v = validators.get(step.path("validator").asText());
+    Replica v = validators.get(step.path("validator").asString());
     JsonNode input = step.path("input");
     String tag = Itf.tag(input);
     if (tag.equals("NoDInput")) { // Without an input, there is no output and no change.
@@ -186,7 +186,7 @@ public final class ScenarioTraces {
               new DriverInput.Elapsed(
                   new Timeout(round.height(), round.round().orElse(0), kind(Itf.tag(value)))));
       case "ProposeValueDInput" ->
-          v.feed(new DriverInput.Built(round.round().orElseThrow(), Itf.id(value.asText())));
+          v.feed(new DriverInput.Built(round.round().orElseThrow(), Itf.id(value.asString())));
       default -> throw new IllegalArgumentException(name + ": unknown input " + tag);
     }
   }
