@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
@@ -135,6 +136,10 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
    * Ends the process in the same way even if the error is caught. A tool catches all that its nodes
    * and checks throw, and would make a verdict of it. The JVM clears every soft reference before it
    * gives up.
+   *
+   * <p>Only the serial and the parallel collector wait that long. G1 and the concurrent collectors
+   * also clear them when they fall behind in a heap with plenty of room, so nothing is watched
+   * under those.
    */
   public static void watchForLackOfMemory() {
     ReferenceQueue<Object> cleared = new ReferenceQueue<>();
@@ -142,6 +147,9 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
     Runnable watch =
         () -> {
           try {
+            if (!clearsSoftReferencesAsLastResort()) {
+              return;
+            }
             while (canary.get() != null) {
               var unused = cleared.remove(CANARY_POLL_MILLIS);
             }
@@ -153,6 +161,11 @@ public final class Failures implements IParameterExceptionHandler, IExecutionExc
           haltForLackOfMemory();
         };
     Thread.ofPlatform().daemon().name("memory-watch").start(watch);
+  }
+
+  private static boolean clearsSoftReferencesAsLastResort() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .anyMatch(collector -> collector.getName().contains("MarkSweep"));
   }
 
   /** Allocates nothing, because other threads may keep the heap full. */
