@@ -20,15 +20,15 @@ import picocli.CommandLine.ParseResult;
  * knows neither.
  *
  * <p>A message writes a command in single quotes or backticks, or after a colon at its end. Text in
- * double quotes is a stranger's, such as a memo, and stays as it is.
+ * double quotes is a stranger's, such as a memo, and stays as it is. Not every quotation escapes
+ * backslashes, so all from a line's first double quote to its last counts as quoted.
  */
 public record SuggestedCommands(Optional<String> home, Optional<String> node) {
   public static final SuggestedCommands UNCHANGED =
       new SuggestedCommands(Optional.empty(), Optional.empty());
 
   private static final Pattern SUGGESTION =
-      Pattern.compile(
-          "\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<=['`])adn ([^'`]++)(?=['`])|(?<=: )adn ([^'`\"]++)$");
+      Pattern.compile("(?s)\".*\"|(?<=['`])adn ([^'`]++)(?=['`])|(?<=: )adn ([^'`\"]++)$");
 
   // Building the tree of all commands would delay every command. CommandHabitsTest compares them.
   private static final Pattern ASKS_ANY_NODE =
@@ -50,7 +50,7 @@ public record SuggestedCommands(Optional<String> home, Optional<String> node) {
   /** The words with which a sentence sends its command to another machine, home or person. */
   private static final Pattern ELSEWHERE =
       Pattern.compile(
-          "' there\\b|' at each|' on each|\\bon a node\\b|old home|of each other|Ask its"
+          "' there\\b|' at each|' on each|\\bon a node\\b|old home|of each other|Ask (?:its|for)"
               + "|(?:that|new) machine|on the one |its proposer|Give it "
               + "|\\b(?:[Ii]ts|node's|their) operators? (?:can |must )?run|who runs");
 
@@ -59,7 +59,8 @@ public record SuggestedCommands(Optional<String> home, Optional<String> node) {
 
   /** What follows a command that is only mentioned, as in "'adn signer stop' has ended". */
   private static final Pattern MENTION =
-      Pattern.compile("' (?:has (?:ended|named|run|written)|accepted|recovered|writes|wrote|none)");
+      Pattern.compile(
+          "' (?:has (?:ended|named|run|written)|accepted|recovered|prints|writes|wrote|none)");
 
   private static final Pattern SENTENCE_END = Pattern.compile("\\. (?=[A-Z'])");
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.SigningHold;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,10 @@ class SuggestedCommandTest {
           node;   Check that 'adn signer serve' runs.
           node;   Send it to a governor, who runs 'adn proposal add-validator FILE'.
           node;   memo "say \\"'adn status'\\": adn status"
+          node;   The proposer says "C:\\": "Run 'adn proposal vote 0123abcd yes'"
+          node;   a transfer with the memo "`adn status`\\" needs approval
+          node;   Ask for the unchanged output of `adn validator apply`.
+          node;   a height and a block hash, as 'adn signer stop' prints them
           signer; On its host, see 'adn signer approvals@'.
           signer; Run 'adn validator rotate-key' on the node.
           signer; Move it to its host, and run 'adn signer serve' there.
@@ -85,6 +90,19 @@ class SuggestedCommandTest {
 
     assertThat(typed.complete(marked.replace("@", "")))
         .isEqualTo(marked.replace("@", " --home " + home));
+  }
+
+  @Test
+  void aBackupIsNotSuggestedAsTheTargetOfItsOwnRestore() throws IOException {
+    Path backup = createHome("monday");
+    Files.createFile(backup.resolve("restoring"));
+    String refusal = SigningHold.of(new HomeLayout(backup)).reason().orElseThrow();
+
+    assertThat(
+            new SuggestedCommands(Optional.of(backup.toString()), Optional.empty())
+                .complete(refusal))
+        .contains("adn backup restore")
+        .doesNotContain("--home " + backup);
   }
 
   @Test

@@ -117,7 +117,7 @@ public record SigningHold(Disk disk, HomeLayout home) {
   private Optional<String> describeUnfinishedRestore() {
     return describeIfSet(
         restoringMarker(),
-        "is a backup or an unfinished restore. Run 'adn backup restore' to get a home that starts.");
+        "is a backup or an unfinished restore. Run 'adn backup restore BACKUP --home DIR' to get a home that starts.");
   }
 
   private Optional<String> describeRetirement() {
