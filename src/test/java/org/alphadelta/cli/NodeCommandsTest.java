@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.net.URI;
@@ -163,6 +164,19 @@ class NodeCommandsTest {
         .contains("\"height\" : \"17\"");
     assertThat(node.asked().get(0)).startsWith("GET /v1/admin/status Bearer " + TOKEN);
     assertThat(node.asked().getLast()).startsWith("GET /v1/node/status -");
+  }
+
+  @Test
+  void theStatusOfANodeWithoutVerdictsSaysThatItHasNoConditions() {
+    ObjectNode status = (ObjectNode) Json.toTree(Responses.status("sample"));
+    status.remove("health");
+    status.putArray("conditions");
+    ((ObjectNode) status.at("/chains/0")).remove("signs");
+    node.on("GET /v1/node/status", 200, status.toString());
+
+    assertThat(cli.run("status", "--node", node.url()).exitsWith(0).out())
+        .contains("no conditions", "height 17")
+        .doesNotContain("can sign");
   }
 
   @Test

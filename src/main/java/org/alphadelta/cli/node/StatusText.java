@@ -26,6 +26,9 @@ final class StatusText {
   static List<String> of(StatusJson status) {
     Table text = tabulateConditions(status.conditions());
     status.health().ifPresent(health -> addVerdictRows(text, health, status.conditions()));
+    if (status.health().isEmpty() && status.conditions().isEmpty()) {
+      text.row("health", "no conditions; the node's release gives no verdict");
+    }
     String build =
         lenientFormat(
             "%s build %s, rules up to version %s",
