@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class SlowStatusTest {
   @Test
   void routesGiveUpTheirTurnWhileTheyWaitForTheStatus() {
-    List<String> paths = List.of("/v1/node/status", "/v1/validators", "/metrics");
+    List<String> paths = List.of("/v1/node/status", "/v1/validators", "/metrics", "/v1/search");
     AtomicInteger waits = new AtomicInteger();
     Turn turn =
         Reflection.newProxy(
@@ -32,7 +32,7 @@ class SlowStatusTest {
             "GET",
             List.of(),
             Map.of(),
-            Map.of(),
+            Map.of("q", "0123abcd"),
             "",
             Bytes.EMPTY,
             Optional.empty(),

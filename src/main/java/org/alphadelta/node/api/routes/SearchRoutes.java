@@ -54,7 +54,7 @@ public record SearchRoutes(NodeClient client) {
     }
     if (!views.isEmpty()) {
       accounts.find(term).forEach(key -> matches.add(toAccountJson(views.getFirst(), key)));
-      matches.addAll(searchPeers(views.getFirst(), term));
+      matches.addAll(searchPeers(call, views.getFirst(), term));
     }
     for (ChainKind kind : ChainKind.values()) {
       if (matches.isEmpty()) {
@@ -138,10 +138,10 @@ public record SearchRoutes(NodeClient client) {
         .limit(MAX_MATCHES + 1);
   }
 
-  private List<MatchJson> searchPeers(LedgerView newest, SearchTerm term) {
+  private List<MatchJson> searchPeers(Call call, LedgerView newest, SearchTerm term) {
     return term.asHashPrefix().isEmpty() && term.asHash().isEmpty()
         ? List.of()
-        : client.status().peers().stream()
+        : call.turn().query(client.node()::status).peers().stream()
             .map(peer -> peer.nodeKey().hex())
             .filter(term::begins)
             .map(key -> toJson("peer", newest, key, false))
