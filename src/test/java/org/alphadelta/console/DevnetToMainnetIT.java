@@ -78,6 +78,10 @@ class DevnetToMainnetIT {
         run("journal verify --home %s --checkpoint %s", home, checkpoint);
         assertBothAreTold("--node=" + mainnet.rest(), proposals);
         assertThat(run("upgrade status --home %s", home)).contains(proposals);
+        sole.until(
+            "/v1/upgrades",
+            told ->
+                told.body().findValuesAsText("step").equals(List.of("handed-over", "completed")));
         assertTimeline(browser.newTab(), mainnet.rest(), proposals);
         run("debug dump --home %s --out %s", home, directory.resolve("dump.zip"));
       }

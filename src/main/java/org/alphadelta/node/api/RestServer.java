@@ -21,6 +21,7 @@ import org.alphadelta.node.api.http.HttpPort;
 import org.alphadelta.node.api.http.HttpServer;
 import org.alphadelta.node.api.http.RouteTable;
 import org.alphadelta.node.api.journal.BrowsingRoutes;
+import org.alphadelta.node.api.journal.EarlierUpgrades;
 import org.alphadelta.node.api.journal.LiveJournal;
 import org.alphadelta.node.api.routes.AccountRoutes;
 import org.alphadelta.node.api.routes.ChainRoutes;
@@ -115,10 +116,11 @@ public final class RestServer {
     all.addAll(new SupplyRoutes(client).endpoints());
     all.addAll(new GovernanceRoutes(client).endpoints());
     all.addAll(new ValidatorRoutes(client).endpoints());
-    all.addAll(new NodeRoutes(node).endpoints());
+    var journal =
+        new LiveJournal(node, codecs, new JournalVerifier(codecs, Ed25519.verifier(), checks));
+    all.addAll(new NodeRoutes(node, new EarlierUpgrades(journal)::list).endpoints());
     all.addAll(new JournalRoutes(node, codecs).endpoints());
-    var verifier = new JournalVerifier(codecs, Ed25519.verifier(), checks);
-    all.addAll(new BrowsingRoutes(new LiveJournal(node, codecs, verifier)).endpoints());
+    all.addAll(new BrowsingRoutes(journal).endpoints());
     all.addAll(new EventRoutes(node, codecs).endpoints());
     all.add(OpenApi.endpoint(List.copyOf(all)));
     return all;

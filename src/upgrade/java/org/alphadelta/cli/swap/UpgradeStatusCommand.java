@@ -21,6 +21,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.OwnVotes;
 import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.node.api.journal.EarlierUpgrades;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
@@ -244,41 +245,31 @@ final class UpgradeStatusCommand extends AdnCommand {
       throw OperatorError.cannotTell(
           "This node's upgrades are unknown, because " + JournalHistory.MISSING.what() + ".");
     }
-    boolean isOnMainnet = JournalHistory.hasEarlier(journal.source());
-    String stream = isOnMainnet ? Streams.earlier(ChainSwap.STREAM) : ChainSwap.STREAM;
+    if (JournalHistory.hasEarlier(journal.source())) {
+      return new UpgradesJson(
+          EarlierUpgrades.describe(
+              journal.readEvents(Streams.earlier(ChainSwap.STREAM), ChainSwapEvent.class, codecs)));
+    }
     ChainSwapState state = ChainSwapState.EMPTY;
-    for (ChainSwapEvent event : journal.readEvents(stream, ChainSwapEvent.class, codecs)) {
+    for (ChainSwapEvent event :
+        journal.readEvents(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
       state = state.withEvent(event);
     }
     return new UpgradesJson(
         Stream.concat(state.upgradeForStatus().stream(), state.knownUpgrades().stream())
             .distinct()
-            .map(
-                upgrade ->
-                    toJson(
-                        upgrade,
-                        isOnMainnet ? describePast(upgrade) : UpgradeStatusText.describe(upgrade)))
+            .map(UpgradeStatusCommand::toJson)
             .toList());
   }
 
-  /** Describes an upgrade from before the handover, which has no next step. */
-  private static String describePast(Upgrade upgrade) {
-    if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-      return "The mainnet build has taken over this home, on " + upgrade.target() + ".";
-    }
-    return upgrade.step() == UpgradeStep.COMPLETED
-        ? "This node moved to " + upgrade.target() + ", and has left it since."
-        : "The upgrade was at this step when the home moved to mainnet.";
-  }
-
-  private static UpgradeJson toJson(Upgrade upgrade, String sentence) {
+  private static UpgradeJson toJson(Upgrade upgrade) {
     return new UpgradeJson(
         upgrade.proposal(),
         upgrade.label(),
         Optional.of(PairJson.of(upgrade.target())),
         upgrade.obstacle().map(Obstacle::sentence),
         upgrade.obstacle().map(Obstacle::code),
-        sentence);
+        UpgradeStatusText.describe(upgrade));
   }
 
   private static List<String> formatUpgrades(

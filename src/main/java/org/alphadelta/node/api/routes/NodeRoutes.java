@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.chain.ChainKind;
@@ -28,9 +29,14 @@ import org.alphadelta.node.api.json.NodeApi.VersionJson;
 import org.alphadelta.node.root.NodePort;
 import org.alphadelta.node.root.NodeStatus;
 import org.alphadelta.node.runtime.Hang;
+import org.alphadelta.protocol.governance.Progression;
 
-/** Routes that describe the node itself: identity, status, upgrades, health and metrics. */
-public record NodeRoutes(NodePort node) {
+/**
+ * Routes that describe the node itself: identity, status, upgrades, health and metrics.
+ *
+ * @param earlierUpgrades the upgrades from before a handover to mainnet; may block
+ */
+public record NodeRoutes(NodePort node, Supplier<List<UpgradeJson>> earlierUpgrades) {
 
   public List<HttpOperation> endpoints() {
     return List.of(
@@ -53,7 +59,10 @@ public record NodeRoutes(NodePort node) {
         HttpOperation.get(
                 "/v1/evidence", "List the evidence of validator misbehaviour", this::serveEvidence)
             .withOperationId("listEvidence", EvidenceJson.class),
-        statusRoute("/v1/upgrades", "List the upgrades on this node", NodeResponses::upgrades)
+        HttpOperation.get(
+                "/v1/upgrades",
+                "List the upgrades on this node",
+                call -> Answer.ok(new UpgradesJson(listUpgrades(call))))
             .withOperationId("listUpgrades", UpgradesJson.class),
         HttpOperation.get(
                 "/v1/upgrades/{proposal}", "Get the progress of an upgrade", this::serveUpgrade)
@@ -84,11 +93,18 @@ public record NodeRoutes(NodePort node) {
     return Answer.ok(NodeResponses.evidence(node.network(), await(node.evidence())));
   }
 
+  private List<UpgradeJson> listUpgrades(Call call) {
+    List<UpgradeJson> own = NodeResponses.upgrades(call.turn().query(node::status)).upgrades();
+    return own.isEmpty() && Progression.isNeverUpgraded(node.network())
+        ? earlierUpgrades.get()
+        : own;
+  }
+
   private Answer serveUpgrade(Call call) {
     Hash proposal = call.pathHash("proposal");
-    for (NodeStatus.UpgradeProgress upgrade : call.turn().query(node::status).upgrades()) {
-      if (upgrade.proposal().equals(proposal)) {
-        return Answer.ok(NodeResponses.upgrade(upgrade));
+    for (UpgradeJson upgrade : listUpgrades(call)) {
+      if (upgrade.proposalId().equals(proposal)) {
+        return Answer.ok(upgrade);
       }
     }
     throw NodeClient.notFoundError(
