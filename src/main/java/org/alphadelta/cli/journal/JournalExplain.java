@@ -22,6 +22,7 @@ import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.Question;
 import org.alphadelta.journal.inspect.explain.Question.Topic;
 import org.alphadelta.journal.inspect.explain.Story;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.node.api.json.JournalViewApi.MissedReportJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ClusterKeys;
@@ -170,7 +171,12 @@ final class JournalExplain extends AdnCommand {
     EventCodecs codecs = journals.getFirst().networkAwareCodecs();
 
     Story story = question.answer(journal.source(), codecs);
-    if (story.sentences().isEmpty() && (journal.lacking().isPresent() || journal.lacksEarlier())) {
+    boolean replacesRetired = JournalHistory.replacesRetired(journal.source());
+    if (replacesRetired) {
+      printNote("note: " + JournalHistory.RETIRED + ".");
+    }
+    if (story.sentences().isEmpty()
+        && (journal.lacking().isPresent() || journal.lacksEarlier() || replacesRetired)) {
       throw OperatorError.cannotTell(
           "The answer for '"
               + topic.label()

@@ -234,6 +234,19 @@ class OneHistoryTest {
   }
 
   @Test
+  void afterARetirementOnMainnetTheEarlierUpgradesAreUnknown() throws IOException {
+    List<HashChain> retired = List.of(new HashChain("node", 2, mainnet().getLast().link()));
+    List<JournalRecord> next =
+        Histories.stream("node", List.of(new NodeEvent.JournalBegan(retired), start("mainnet")));
+    Path home = JournalHome.of(directory.resolve("node1"), next);
+
+    for (String command :
+        List.of("journal explain upgrade", "journal explain evidence", "upgrade status")) {
+      assertThat(cli.type(command + " --home %s", home).exitsWith(4).err()).contains("retired");
+    }
+  }
+
+  @Test
   void theArchiveIsReadUntilMainnetHasBegunItsJournal() throws IOException {
     HomeLayout home = handedOver();
     Forgery.clear(home.journal());

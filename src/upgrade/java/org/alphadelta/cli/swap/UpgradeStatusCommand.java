@@ -76,15 +76,21 @@ final class UpgradeStatusCommand extends AdnCommand {
             ? Optional.of(Journal.ofHome(home.get().root(), context()))
             : Optional.empty();
     Supplier<Journal> journal = () -> stopped.orElseGet(() -> Journal.ofNode(node.orElseThrow()));
-    // A mainnet node carries out no upgrade, so only its journal knows the earlier ones.
+    // A node without upgrades may lack the events that had them, which only its journal shows.
     Supplier<UpgradesJson> upgrades =
         () ->
             node.map(running -> running.get("/v1/upgrades", UpgradesJson.class))
                 .filter(json -> !json.upgrades().isEmpty())
                 .orElseGet(() -> readUpgrades(journal.get(), context().codecs()));
     if (!watches) {
-      printUpgrades(upgrades.get(), node);
+      UpgradesJson known = upgrades.get();
       Optional<String> behind = node.flatMap(UpgradeStatusCommand::describeIfLeftBehind);
+      if (known.upgrades().isEmpty() && JournalHistory.replacesRetired(journal.get().source())) {
+        behind.ifPresent(this::printNote);
+        throw OperatorError.cannotTell(
+            "This node's upgrades are unknown, because " + JournalHistory.RETIRED + ".");
+      }
+      printUpgrades(known, node);
       if (behind.isPresent() || stopped.isPresent()) {
         describeUncountedVote(journal.get()).ifPresent(this::printNote);
       }

@@ -178,6 +178,18 @@ public final class UpgradeRecord {
         .orElse(ProposalStatus.OPEN);
   }
 
+  /** Returns the Yes votes less the No votes in the journal's newest tally, or 0 without one. */
+  public int countLeadOfYes() {
+    return last(GovernorEvent.TallyRecorded.class).stream()
+        .flatMap(tally -> Stream.of(tally.governors(), tally.publics()))
+        .mapToInt(count -> count.yes() - count.no())
+        .sum();
+  }
+
+  public Optional<Long> activationHeight() {
+    return terms().map(ProposalTerms::activationHeight);
+  }
+
   /** Returns how many validators continue the source chains, once the upgrade is approved. */
   public Optional<Integer> countStayers() {
     return last(RatifierEvent.ProposalApproved.class)

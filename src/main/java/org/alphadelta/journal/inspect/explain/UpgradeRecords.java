@@ -11,6 +11,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.OwnVotes;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -26,12 +27,15 @@ public final class UpgradeRecords {
   private final SequencedMap<Hash, UpgradeRecord> records = new LinkedHashMap<>();
   private final Deque<Hash> failures = new ArrayDeque<>();
   private final OwnVotes own = new OwnVotes();
+  private final boolean replacesRetired;
   private long unreadable;
 
-  private UpgradeRecords() {}
+  private UpgradeRecords(boolean replacesRetired) {
+    this.replacesRetired = replacesRetired;
+  }
 
   public static UpgradeRecords read(RecordSource source, EventCodecs codecs) {
-    UpgradeRecords all = new UpgradeRecords();
+    UpgradeRecords all = new UpgradeRecords(JournalHistory.replacesRetired(source));
     Timeline.withoutAudit(source).forEachRemaining(item -> all.add(item, codecs));
     return all;
   }
@@ -63,6 +67,11 @@ public final class UpgradeRecords {
         records.remove(failures.remove());
       }
     }
+  }
+
+  /** See {@link JournalHistory#replacesRetired}. */
+  public boolean replacesRetired() {
+    return replacesRetired;
   }
 
   /** Returns the number of places at which events of upgrades may be lost. */

@@ -36,6 +36,10 @@ public record JournalHistory(RecordSource own, RecordSource earlier) implements 
           new EventId(Streams.NODE, 1),
           "the events from before the handover to mainnet are missing; they belong in archive/journal of the node's home");
 
+  /** Why an answer may be incomplete if {@link #replacesRetired} holds. */
+  public static final String RETIRED =
+      "this journal replaces a retired one, whose events are missing";
+
   private static final EventCodecs CODECS = NodeEvents.codecs();
 
   /** The first start follows the first record and the few events that waited for it. */
@@ -105,6 +109,11 @@ public record JournalHistory(RecordSource own, RecordSource earlier) implements 
   /** Returns whether a journal began with a handover, and the source lacks the events before it. */
   public static boolean lacksEarlier(RecordSource source) {
     return !hasEarlier(source) && beganWithHandover(source);
+  }
+
+  /** Returns whether a journal began after {@code adn journal retire}, on any network. */
+  public static boolean replacesRetired(RecordSource source) {
+    return !hasEarlier(source) && !readPreviousEnds(source).isEmpty() && !beganWithHandover(source);
   }
 
   /**

@@ -172,6 +172,11 @@ final class Analyses {
           new Story.Sentence(
               "This may be incomplete, because " + missing.what() + ".",
               missing.event().stream().toList()));
+    } else if (JournalHistory.replacesRetired(records)) {
+      all.add(
+          new Story.Sentence(
+              "This may be incomplete, because " + JournalHistory.RETIRED + ".",
+              List.of(new EventId(Streams.NODE, 1))));
     }
     int omitted = Math.max(0, all.size() - MAX_SENTENCES);
     return new Explanation(

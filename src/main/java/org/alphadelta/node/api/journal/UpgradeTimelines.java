@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.inspect.explain.UpgradeRecord;
@@ -45,8 +46,11 @@ final class UpgradeTimelines {
     if (records.countUnreadable() > 0) {
       warnings.add("Some events cannot be read, so steps may be missing.");
     }
-    if (journal.problems().contains(JournalHistory.MISSING.sentence())) {
+    boolean lacksArchive = journal.problems().contains(JournalHistory.MISSING.sentence());
+    if (lacksArchive) {
       warnings.add("Steps are not shown, because " + JournalHistory.MISSING.what() + ".");
+    } else if (records.replacesRetired()) {
+      warnings.add("Earlier steps are not shown, because " + JournalHistory.RETIRED + ".");
     }
     Optional<NodeStatus> status = journal.status();
     List<UpgradeRecord> all = records.newestFirst(journal.certificates());
@@ -58,12 +62,13 @@ final class UpgradeTimelines {
         all.stream()
             .filter(one -> one.id().hex().startsWith(digits.orElse("")))
             .min(byUrgency(all, open))
-            .map(one -> tell(one, status)));
+            .map(one -> tell(one, status, lacksArchive || records.replacesRetired())));
   }
 
   /**
    * A swap comes first, then the open proposals in the node's order, then upgrades, then failures.
    * A journal may lack the end of a swap or a proposal, so those of replaced chains count as over.
+   * Without a node, the open proposal with the best tally comes first, and then the earliest.
    */
   private static Comparator<UpgradeRecord> byUrgency(List<UpgradeRecord> all, List<Hash> open) {
     List<UpgradeRecord> approved =
@@ -83,11 +88,15 @@ final class UpgradeTimelines {
                       : 1;
               case REJECTED, WITHDRAWN, LAPSED -> 3;
             };
+    Predicate<UpgradeRecord> isOpen = one -> rank.applyAsInt(one) == 1;
     return Comparator.comparingInt(rank)
-        .thenComparingInt(one -> open.contains(one.id()) ? open.indexOf(one.id()) : open.size());
+        .thenComparingInt(one -> open.contains(one.id()) ? open.indexOf(one.id()) : open.size())
+        .thenComparingInt(one -> isOpen.test(one) ? -one.countLeadOfYes() : 0)
+        .thenComparingLong(one -> isOpen.test(one) ? one.activationHeight().orElse(0L) : 0);
   }
 
-  private static UpgradeStoryJson tell(UpgradeRecord upgrade, Optional<NodeStatus> status) {
+  private static UpgradeStoryJson tell(
+      UpgradeRecord upgrade, Optional<NodeStatus> status, boolean lacksEarlier) {
     long height =
         status.stream()
             .flatMap(now -> now.chains().stream())
@@ -95,9 +104,12 @@ final class UpgradeTimelines {
             .mapToLong(NodeStatus.ChainProgress::height)
             .findFirst()
             .orElse(0);
+    // A node whose swap is among the missing events only seems to have joined afterwards.
     String past =
-        upgrade.verdict().text()
-            + upgrade.describeDuration().map(one -> " " + one.text()).orElse("");
+        lacksEarlier && upgrade.stage() == Stage.JOINED
+            ? "Proposal " + upgrade.id().brief() + " was approved."
+            : upgrade.verdict().text()
+                + upgrade.describeDuration().map(one -> " " + one.text()).orElse("");
     return new UpgradeStoryJson(
         OutlineJson.of(upgrade),
         upgrade.outcome(),
