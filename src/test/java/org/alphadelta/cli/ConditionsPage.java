@@ -52,6 +52,10 @@ final class ConditionsPage {
       "Signs" follows the votes that this node and its siblings have seen, because a commit certificate leaves out distant validators.
       It is `unknown` while the node sees no voting: just after a start, when it is cut off, or while it catches up.
 
+      In a stall, the verdict is `yes` if the validator has voted at that height and the missing validators are too few for a quorum of their own.
+      This trusts the validators that the node still hears. A dishonest one may vote with the missing ones, so that the chain goes on without the node.
+      The health is `critical` in either case.
+
       The health is `critical` as soon as a verdict is `no`, even before a condition has started, and `adn status` then exits with 3. While the node catches up, it is `warning`.
 
       ## Conditions in the status
