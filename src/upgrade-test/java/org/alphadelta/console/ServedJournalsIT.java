@@ -2,13 +2,18 @@ package org.alphadelta.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.alphadelta.cli.JournalHome;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.journal.JournalRecord;
@@ -54,6 +59,37 @@ class ServedJournalsIT {
       assertThat(tab.main().locator(".timeline-summary")).hasAttribute("data-stage", "blocked");
       assertThat(tab.main().locator("li[data-state=failed]")).hasCount(1);
       browser.assertNoProblems();
+    }
+  }
+
+  @Test
+  void aPageShowsNoOldAnswerWhileTheNodeReads() throws Exception {
+    try (Chromium browser = new Chromium(false);
+        ServedHome served = serve(Map.of("late", JournalBook.followedLate()))) {
+      for (String page : List.of("timeline", "journal/explain/upgrade")) {
+        Tab tab = browser.newTab();
+        AtomicInteger oldAnswers = new AtomicInteger();
+        AtomicBoolean isReading = new AtomicBoolean(true);
+        tab.page()
+            .route(
+                Pattern.compile("/v1/journal/(timeline|explain)"),
+                route -> {
+                  APIResponse answer = route.fetch();
+                  String body = answer.text();
+                  if (isReading.get() && body.contains("\"done\"")) {
+                    body = body.replaceFirst("\"done\"", "\"running\"");
+                    oldAnswers.incrementAndGet();
+                  }
+                  route.fulfill(new Route.FulfillOptions().setResponse(answer).setBody(body));
+                });
+        tab.open(served.url().replace("#/journal", "#/" + page));
+
+        tab.page().waitForCondition(() -> oldAnswers.get() >= 2);
+        Assertions.assertThat(tab.main().textContent()).doesNotContain("was approved");
+        isReading.set(false);
+        assertThat(tab.main()).containsText("was approved");
+        tab.leave();
+      }
     }
   }
 

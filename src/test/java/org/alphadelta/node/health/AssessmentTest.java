@@ -126,6 +126,23 @@ class AssessmentTest {
   }
 
   @Test
+  void aMachineThatMayMissTheVotesOfALostSiblingDoesNotCallItsValidatorSilent() {
+    HealthSnapshot beforeItsTurn = voted(HEALTHY, 40, 40, 60_000);
+    HealthSnapshot afterItsTurn = voted(SampleFacts.notSigning(4, v(1)), 40, 40, 60_000);
+    HealthSnapshot.Chain old =
+        with(
+            afterItsTurn.chains().getFirst(),
+            "freshness",
+            new Freshness(Freshness.State.OLD, 60_000));
+    HealthSnapshot behind = with(afterItsTurn, "chains", List.of(old));
+
+    assertThat(signs(inCluster(beforeItsTurn, "no-etcd", "unknown"))).isEqualTo(Verdict.UNKNOWN);
+    assertThat(signs(inCluster(behind, "behind", "unknown"))).isEqualTo(Verdict.UNKNOWN);
+    assertThat(signs(inCluster(afterItsTurn, "no-etcd", "unknown"))).isEqualTo(Verdict.NO);
+    assertThat(signs(inCluster(beforeItsTurn, "no-etcd", "no-etcd"))).isEqualTo(Verdict.NO);
+  }
+
+  @Test
   void aStallIsBlamedOnlyOnAValidatorWhoseVoteItLacks() {
     HealthSnapshot byOthers = SampleFacts.stalled(List.of(v(3), v(4)), List.of());
 

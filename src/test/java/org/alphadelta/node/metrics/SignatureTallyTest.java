@@ -16,6 +16,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.ConsensusMessage;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.message.Vote;
 import org.alphadelta.protocol.consensus.message.VoteSignature;
@@ -72,6 +73,20 @@ class SignatureTallyTest {
     tally.onOwnBroadcast(vote(2, 8));
 
     assertThat(tally.lastOwnVoteHeight()).isEqualTo(7);
+  }
+
+  @Test
+  void anOwnVoteIsRecentOnlyAfterTheFirstHeightAndUpToTheNext() {
+    RecentVotes recent = metrics.chains().recentVotes();
+    tally.onHeightStarted(5, FOUR);
+    tally.onOwnBroadcast(vote(1, 5));
+    tally.onMessage(v(1), vote(1, 7));
+    tally.onMessage(v(2), vote(2, 6));
+    tally.onMessage(v(2), vote(1, 6));
+    assertThat(recent.newestOwn(CHAIN)).isEqualTo(Position.NONE);
+
+    tally.onMessage(v(1), vote(1, 6));
+    assertThat(recent.newestOwn(CHAIN).height()).isEqualTo(6);
   }
 
   @Test
