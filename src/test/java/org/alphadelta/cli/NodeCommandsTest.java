@@ -98,6 +98,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Tests the commands that use a node: the requests they send, their output, and the exit code for
@@ -163,6 +164,19 @@ class NodeCommandsTest {
         .contains("\"height\" : \"17\"");
     assertThat(node.asked().get(0)).startsWith("GET /v1/admin/status Bearer " + TOKEN);
     assertThat(node.asked().getLast()).startsWith("GET /v1/node/status -");
+  }
+
+  @Test
+  void theStatusOfANodeWithoutVerdictsSaysThatItHasNoConditions() {
+    ObjectNode status = (ObjectNode) Json.toTree(Responses.status("sample"));
+    status.remove("health");
+    status.putArray("conditions");
+    ((ObjectNode) status.at("/chains/0")).remove("signs");
+    node.on("GET /v1/node/status", 200, status.toString());
+
+    assertThat(cli.run("status", "--node", node.url()).exitsWith(0).out())
+        .contains("no conditions", "height 17")
+        .doesNotContain("can sign");
   }
 
   @Test

@@ -21,6 +21,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.OwnVotes;
 import org.alphadelta.journal.inspect.read.Timeline;
+import org.alphadelta.node.api.journal.EarlierUpgrades;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.GovernanceApi.TallyJson;
@@ -75,15 +76,21 @@ final class UpgradeStatusCommand extends AdnCommand {
             ? Optional.of(Journal.ofHome(home.get().root(), context()))
             : Optional.empty();
     Supplier<Journal> journal = () -> stopped.orElseGet(() -> Journal.ofNode(node.orElseThrow()));
-    // A mainnet node carries out no upgrade, so only its journal knows the earlier ones.
+    // A node without upgrades may lack the events that had them, which only its journal shows.
     Supplier<UpgradesJson> upgrades =
         () ->
             node.map(running -> running.get("/v1/upgrades", UpgradesJson.class))
                 .filter(json -> !json.upgrades().isEmpty())
                 .orElseGet(() -> readUpgrades(journal.get(), context().codecs()));
     if (!watches) {
-      printUpgrades(upgrades.get(), node);
+      UpgradesJson known = upgrades.get();
       Optional<String> behind = node.flatMap(UpgradeStatusCommand::describeIfLeftBehind);
+      if (known.upgrades().isEmpty() && JournalHistory.replacesRetired(journal.get().source())) {
+        behind.ifPresent(this::printNote);
+        throw OperatorError.cannotTell(
+            "This node's upgrades are unknown, because " + JournalHistory.RETIRED + ".");
+      }
+      printUpgrades(known, node);
       if (behind.isPresent() || stopped.isPresent()) {
         describeUncountedVote(journal.get()).ifPresent(this::printNote);
       }
@@ -244,41 +251,31 @@ final class UpgradeStatusCommand extends AdnCommand {
       throw OperatorError.cannotTell(
           "This node's upgrades are unknown, because " + JournalHistory.MISSING.what() + ".");
     }
-    boolean isOnMainnet = JournalHistory.hasEarlier(journal.source());
-    String stream = isOnMainnet ? Streams.earlier(ChainSwap.STREAM) : ChainSwap.STREAM;
+    if (JournalHistory.hasEarlier(journal.source())) {
+      return new UpgradesJson(
+          EarlierUpgrades.describe(
+              journal.readEvents(Streams.earlier(ChainSwap.STREAM), ChainSwapEvent.class, codecs)));
+    }
     ChainSwapState state = ChainSwapState.EMPTY;
-    for (ChainSwapEvent event : journal.readEvents(stream, ChainSwapEvent.class, codecs)) {
+    for (ChainSwapEvent event :
+        journal.readEvents(ChainSwap.STREAM, ChainSwapEvent.class, codecs)) {
       state = state.withEvent(event);
     }
     return new UpgradesJson(
         Stream.concat(state.upgradeForStatus().stream(), state.knownUpgrades().stream())
             .distinct()
-            .map(
-                upgrade ->
-                    toJson(
-                        upgrade,
-                        isOnMainnet ? describePast(upgrade) : UpgradeStatusText.describe(upgrade)))
+            .map(UpgradeStatusCommand::toJson)
             .toList());
   }
 
-  /** Describes an upgrade from before the handover, which has no next step. */
-  private static String describePast(Upgrade upgrade) {
-    if (upgrade.step() == UpgradeStep.HANDED_OVER) {
-      return "The mainnet build has taken over this home, on " + upgrade.target() + ".";
-    }
-    return upgrade.step() == UpgradeStep.COMPLETED
-        ? "This node moved to " + upgrade.target() + ", and has left it since."
-        : "The upgrade was at this step when the home moved to mainnet.";
-  }
-
-  private static UpgradeJson toJson(Upgrade upgrade, String sentence) {
+  private static UpgradeJson toJson(Upgrade upgrade) {
     return new UpgradeJson(
         upgrade.proposal(),
         upgrade.label(),
         Optional.of(PairJson.of(upgrade.target())),
         upgrade.obstacle().map(Obstacle::sentence),
         upgrade.obstacle().map(Obstacle::code),
-        sentence);
+        UpgradeStatusText.describe(upgrade));
   }
 
   private static List<String> formatUpgrades(
