@@ -52,11 +52,7 @@ public final class Vectors {
   }
 
   public static JsonNode json(byte[] content) {
-    try {
-      return JSON.readTree(content);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return JSON.readTree(content);
   }
 
   /**
