@@ -42,6 +42,7 @@ import org.alphadelta.node.api.RestSettings;
 import org.alphadelta.node.api.http.BindFailure;
 import org.alphadelta.node.api.journal.JournalWithArchive;
 import org.alphadelta.node.chain.ChainSettings;
+import org.alphadelta.node.chain.blocksync.ServingLimit;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.cluster.Siblings;
 import org.alphadelta.node.config.ConfigKeys;
@@ -470,6 +471,7 @@ final class NodeProcess {
             clock,
             MonotonicClock.system(),
             new MemberHeights(MonotonicClock.system()),
+            new ServingLimit((long) config.settings().get(ConfigKeys.P2P_SERVED_BLOCKS) << 20),
             config.hasSiblings()),
         journaling,
         upgrades.apply(journaling),

@@ -6,6 +6,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
+import org.alphadelta.node.chain.blocksync.ServingLimit;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.storage.chain.records.Retention;
@@ -28,6 +29,7 @@ public record ChainSettings(
     InstantSource clock,
     MonotonicClock monotonic,
     MemberHeights heights,
+    ServingLimit serving,
     boolean hasSiblings) {
   /** How often an actor looks for the answer, or the return, of a remote signer. */
   public static final Duration SIGNER_POLL = Duration.ofMillis(25);

@@ -115,6 +115,14 @@ public final class ConfigKeys {
           ValueFormat.integer(10, 50),
           "Percentage of the heap reserved for peer messages. The node refuses to start "
               + "if the largest messages do not fit in this share.");
+  public static final Setting<Integer> P2P_SERVED_BLOCKS =
+      KEYS.add(
+          "adn.p2p.serve-blocks-mib",
+          "5",
+          ValueFormat.integer(1, 100_000),
+          "Blocks, in MiB a second, that the node sends to all untrusted peers together, whose subnets share them equally. "
+              + "Committee members and configured peers have no such limit.");
+
   public static final Setting<String> REST_HOST =
       KEYS.add(
           "adn.rest.host",

@@ -61,8 +61,14 @@ public final class PeerWork<T> {
 
   /** Charges for the CPU time of a turn. */
   public void charge(Turn<T> turn, long workNanos, long nowNanos) {
+    chargeAtLeast(turn, workNanos, 0, nowNanos);
+  }
+
+  /** Like {@link #charge}, for a turn that another limit lets cost at least {@code leastNanos}. */
+  public void chargeAtLeast(Turn<T> turn, long workNanos, long leastNanos, long nowNanos) {
     double share = (turn.from() == PeerClass.MEMBER ? percent : percent / 2) / 100.0;
-    queue(turn.from()).charge(turn.account(), demand.budgetCostNanos(workNanos, share), nowNanos);
+    long cost = Math.max(demand.budgetCostNanos(workNanos, share), leastNanos);
+    queue(turn.from()).charge(turn.account(), cost, nowNanos);
   }
 
   /** Returns how long to wait before the next {@link #poll}, or empty if nothing is queued. */

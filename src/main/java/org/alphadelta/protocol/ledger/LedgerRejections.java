@@ -34,7 +34,7 @@ public final class LedgerRejections {
     return Rejection.of("wrong-chain", "a transaction for chain " + is, "chain " + wanted);
   }
 
-  static Rejection wrongSequence(PublicKey sender, long is, long wanted) {
+  public static Rejection wrongSequence(PublicKey sender, long is, long wanted) {
     return Rejection.of(
         WRONG_SEQUENCE,
         "sequence " + is,

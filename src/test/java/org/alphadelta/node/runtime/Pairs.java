@@ -33,6 +33,7 @@ import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainSettings;
+import org.alphadelta.node.chain.blocksync.ServingLimit;
 import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.chain.pair.ChainPair;
@@ -203,6 +204,7 @@ public final class Pairs {
         wallClock,
         clock,
         new MemberHeights(MonotonicClock.system()),
+        new ServingLimit(5 << 20),
         false);
   }
 

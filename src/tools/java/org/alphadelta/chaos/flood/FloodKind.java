@@ -74,6 +74,10 @@ public enum FloodKind implements Labeled {
       new Load(Network.WHOLE, 1, 0, 100),
       with -> FloodFrames.unsolicited(with.transactions.futureSequences()),
       Trait.NEEDS_VALIDATOR),
+  UNFUNDED_TRANSFERS(
+      "Gossips one correctly signed transfer of an account that does not exist, again and again.",
+      new Load(Network.WHOLE, 1, 0, 100),
+      with -> FloodFrames.unsolicited(with.transactions.unfundedRepeats())),
   UNSIGNED_PROPOSALS(
       "Gossips upgrade proposals in an honest validator's name.",
       new Load(Network.WITHOUT_FOURTH, 4, 0, 1),

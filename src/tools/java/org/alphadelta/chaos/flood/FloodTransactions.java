@@ -113,6 +113,16 @@ final class FloodTransactions {
             .toList());
   }
 
+  /** Returns a full frame of one transfer, whose signature a node has to check only once. */
+  List<FloodBatch> unfundedRepeats() {
+    SignedTransaction transfer =
+        signTransfers(deriveKeys(target.seed() + 1, 1).getFirst(), 0, 1).getFirst();
+    return List.of(
+        FloodBatch.of(
+            PeerMessage.TransactionGossip.batches(
+                Collections.nCopies(Limits.MAX_GOSSIPED_TRANSACTIONS, transfer))));
+  }
+
   /** Returns valid transfers from one account, in sequence order. */
   List<FloodBatch> oneAccountQueue() {
     return toBatches(signTransfers(takeNextAccount(), 0, QUEUE), false);

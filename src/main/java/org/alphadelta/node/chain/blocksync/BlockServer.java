@@ -23,6 +23,7 @@ import org.alphadelta.node.runtime.ProcessorDemand;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.wire.Cost;
+import org.alphadelta.protocol.wire.PeerClass;
 import org.alphadelta.protocol.wire.PeerMessage.BlocksRequest;
 import org.alphadelta.protocol.wire.PeerMessage.BlocksResponse;
 import org.alphadelta.protocol.wire.PeerMessage.ChainStatus;
@@ -34,7 +35,8 @@ import org.alphadelta.storage.disk.StoreDamage;
  *
  * <p>Each peer has at most one response in flight. A request counts as unhandled until its response
  * has been written, and the node stops reading from a peer with too many unhandled messages. This
- * throttles peers that ask too fast or do not read.
+ * throttles peers that ask too fast or do not read. Untrusted peers also have a {@link
+ * ServingLimit}.
  */
 public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Command> {
 
@@ -51,7 +53,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
    */
   public record Announce(ChainStatus last) implements Command {}
 
-  private record ServeDue() implements Command {}
+  record ServeDue() implements Command {}
 
   private record AnnounceDue() implements Command {}
 
@@ -72,6 +74,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   private final ChainKind kind;
   private final BlockStore store;
+  private final ServingLimit limit;
   private final MonotonicClock clock;
   private final TimerScheduler<Command> timers;
 
@@ -83,13 +86,17 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private boolean isServeDueInMailbox;
 
   public static Behavior<Command> create(
-      ChainKind kind, BlockStore store, ProcessorDemand demand, MonotonicClock clock) {
+      ChainKind kind,
+      BlockStore store,
+      ProcessorDemand demand,
+      ServingLimit limit,
+      MonotonicClock clock) {
     return WithTimers.setup(
         (context, timers) ->
-            new BlockServer(context, timers, new Served(kind, store), demand, clock));
+            new BlockServer(context, timers, new Served(kind, store, limit), demand, clock));
   }
 
-  private record Served(ChainKind kind, BlockStore store) {}
+  private record Served(ChainKind kind, BlockStore store, ServingLimit limit) {}
 
   private BlockServer(
       ActorContext<Command> context,
@@ -100,6 +107,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     super(context);
     this.kind = served.kind();
     this.store = served.store();
+    this.limit = served.limit();
     this.clock = clock;
     this.timers = timers;
     this.queue = new PeerWork<>(PERCENT, demand, clock.nanos());
@@ -209,11 +217,13 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     }
     List<Bytes> blocks =
         turn.work().message() instanceof BlocksRequest request ? readBlocks(request) : List.of();
-    long besides = ANSWER_NANOS + BYTE_NANOS * blocks.stream().mapToLong(Bytes::length).sum();
+    long bytes = blocks.stream().mapToLong(Bytes::length).sum();
+    long besides = ANSWER_NANOS + BYTE_NANOS * bytes;
     long now = clock.nanos();
     long prepaid =
         Cost.READ.toNanos() * Math.min(turn.work().message().countItems(), blocks.size());
-    queue.charge(turn, Math.max(0, now - begun - prepaid) + besides, now);
+    long sending = turn.from() == PeerClass.UNTRUSTED ? limit.chargeNanos(this, bytes, now) : 0;
+    queue.chargeAtLeast(turn, Math.max(0, now - begun - prepaid) + besides, sending, now);
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
   }
 

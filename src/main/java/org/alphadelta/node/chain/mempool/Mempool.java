@@ -9,7 +9,6 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.TimerScheduler;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -319,11 +318,8 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     return Behaviors.stopped();
   }
 
-  /** A sentry lacks the transfers on which its peers' depend, so only its validator can judge. */
   private List<Check> runCheapChecks(Batch batch) {
-    return findPipe(batch).isPresent()
-        ? Collections.nCopies(batch.transactions().size(), new Check.Applies(next.committee()))
-        : pool.runCheapChecks(batch);
+    return findPipe(batch).isPresent() ? pool.checkForValidator(batch) : pool.runCheapChecks(batch);
   }
 
   private Optional<GossipLink> findPipe(Batch batch) {

@@ -181,6 +181,13 @@ final class PendingTransactions implements AutoCloseable {
     return checks;
   }
 
+  /** Runs a sentry's cheap checks of what it passes on to its validator. */
+  List<Check> checkForValidator(Mempool.Batch batch) {
+    return batch.transactions().stream()
+        .map(signed -> recordRejectionMetric(pool.checkForValidator(signed), batch.source()))
+        .toList();
+  }
+
   /** Adds a client's transactions, which have passed their costly checks. */
   List<Check> addOfClient(Mempool.Batch batch) {
     List<Check> checks = new ArrayList<>();

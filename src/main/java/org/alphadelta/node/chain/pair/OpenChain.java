@@ -236,7 +236,11 @@ record OpenChain(
           spawn(
               BlockServer.Command.class,
               BlockServer.create(
-                  kind, store, environment.node().processorDemand(), environment.monotonicClock()),
+                  kind,
+                  store,
+                  environment.node().processorDemand(),
+                  environment.settings().serving(),
+                  environment.monotonicClock()),
               "server",
               kind,
               "adn-serving-dispatcher"),

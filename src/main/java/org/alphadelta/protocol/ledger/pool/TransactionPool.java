@@ -223,6 +223,32 @@ public final class TransactionPool {
   }
 
   /**
+   * Checks a transaction that a sentry passes on unstored. The sentry lacks its sender's pending
+   * ones, so a number that is ahead passes. If only a block that it lacks has funded the sender,
+   * the transfer passes when it is repeated.
+   */
+  public Check checkForValidator(SignedTransaction signed) {
+    Transaction transaction = signed.transaction();
+    Account account = state.account(transaction.sender());
+    Optional<Rejection> refused = Optional.empty();
+    if (transaction.sequence() < account.nextSequence()) {
+      refused =
+          Optional.of(
+              LedgerRejections.wrongSequence(
+                  transaction.sender(), transaction.sequence(), account.nextSequence()));
+    } else if (transaction.payload() instanceof Payload.TransferPublic transfer) {
+      refused =
+          transfer.isExpiredAt(next.height())
+              ? Optional.of(LedgerRejections.expired(transfer.lastValidHeight()))
+              : TransactionRules.checkFeeAndBalance(
+                  account, transfer, transfer.fee(next.parameters(), false));
+    }
+    return refused
+        .<Check>map(Check.Refused::new)
+        .orElseGet(() -> new Check.Applies(next.committee()));
+  }
+
+  /**
    * Checks a batch without running {@link CostlyCheck}s or changing the mempool. Each transaction
    * is checked as if the valid ones before it had been added.
    */

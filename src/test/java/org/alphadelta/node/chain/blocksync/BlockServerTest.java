@@ -1,15 +1,18 @@
 package org.alphadelta.node.chain.blocksync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.INTEGER;
 
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import akka.actor.typed.ActorRef;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.alphadelta.Records;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.node.p2p.Peer;
 import org.alphadelta.node.p2p.PeerClassification;
@@ -38,6 +41,7 @@ class BlockServerTest extends ActorSystemTest {
   private final TestChains chains = Pairs.chains(PAIR);
   private final AtomicLong nanos = new AtomicLong();
   private ProcessorDemand demand = ProcessorDemand.alwaysBusy();
+  private ServingLimit limit = new ServingLimit(5 << 20);
   private LevelBlockStore store;
   private ActorRef<BlockServer.Command> server;
 
@@ -46,7 +50,8 @@ class BlockServerTest extends ActorSystemTest {
     actors = new ActorSystemRun(home);
     store = openBlockStore();
     chains.storeAlpha(store);
-    server = actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, demand, nanos::get));
+    server =
+        actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, demand, limit, nanos::get));
   }
 
   private FakePeer peer(String name) {
@@ -118,12 +123,7 @@ class BlockServerTest extends ActorSystemTest {
   private FakePeer peerAt(String address, String name) {
     return new FakePeer(
             actors,
-            ref ->
-                Records.with(
-                    FakePeer.connection(ref, name, PeerClass.UNTRUSTED),
-                    "standing",
-                    new PeerClassification(
-                        PeerClass.UNTRUSTED, List.of(), AddressRange.ofLiteral(address))),
+            ref -> connectionFrom(ref, address, name),
             event -> server.tell(new BlockServer.Event(event)))
         .connects();
   }
@@ -150,7 +150,8 @@ class BlockServerTest extends ActorSystemTest {
   @Test
   void anIdleNodeServesWithoutPauses() {
     demand = new ProcessorDemand(nanos::get);
-    server = actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, demand, nanos::get));
+    server =
+        actors.kit.spawn(BlockServer.create(ChainKind.ALPHA, store, demand, limit, nanos::get));
     FakePeer peer = peer("peer");
     for (int i = 0; i < 30; i++) {
       peer.says(request(1));
@@ -158,10 +159,84 @@ class BlockServerTest extends ActorSystemTest {
     }
   }
 
+  /** Lets each peer ask without pause for a minute, and returns how many responses each gets. */
+  private List<Integer> countResponses(int perSecond, List<List<String>> addressesByServer) {
+    long size = store.readSyncResponse(1, 50).stream().mapToLong(Bytes::length).sum();
+    limit = new ServingLimit(perSecond * size);
+    demand = new ProcessorDemand(nanos::get);
+    List<Runnable> steps = new ArrayList<>();
+    List<Integer> counts = new ArrayList<>();
+    for (List<String> addresses : addressesByServer) {
+      var kit =
+          BehaviorTestKit.create(
+              BlockServer.create(ChainKind.ALPHA, store, demand, limit, nanos::get));
+      for (String address : addresses) {
+        TestInbox<Peer.Command> inbox = TestInbox.create();
+        PeerConnection peer = connectionFrom(inbox.getRef(), address, "peer " + counts.size());
+        var asks = new BlockServer.Event(new PeerConnection.Received(peer, request(1), 0, 0));
+        int index = counts.size();
+        counts.add(0);
+        kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
+        kit.run(asks);
+        steps.add(
+            () -> {
+              while (kit.selfInbox().hasMessages()) {
+                kit.runOne();
+              }
+              kit.run(new BlockServer.ServeDue());
+              for (Peer.Command command : inbox.getAllReceived()) {
+                if (command instanceof Peer.Send send) {
+                  counts.set(index, counts.get(index) + 1);
+                  send.written().orElseThrow().run();
+                  kit.run(asks);
+                }
+              }
+            });
+      }
+    }
+    for (int i = 0; i < 3_000; i++) {
+      nanos.addAndGet(Duration.ofMillis(20).toNanos());
+      steps.forEach(Runnable::run);
+    }
+    return counts;
+  }
+
+  private static PeerConnection connectionFrom(
+      ActorRef<Peer.Command> ref, String address, String name) {
+    return address.equals("configured")
+        ? FakePeer.connection(ref, name, PeerClass.PINNED)
+        : Records.with(
+            FakePeer.connection(ref, name, PeerClass.UNTRUSTED),
+            "standing",
+            new PeerClassification(
+                PeerClass.UNTRUSTED, List.of(), AddressRange.ofLiteral(address)));
+  }
+
+  @Test
+  void subnetsShareTheLimitEquallyAndAConfiguredPeerHasNone() {
+    List<Integer> counts =
+        countResponses(
+            4, List.of(List.of("10.0.0.1", "10.0.0.1", "10.0.0.2", "10.9.0.1", "configured")));
+
+    assertThat(counts.get(0) + counts.get(1) + counts.get(2)).isBetween(105, 130);
+    assertThat(counts.get(3)).isBetween(105, 130);
+    assertThat(counts.get(4)).isGreaterThan(2_000);
+  }
+
+  @Test
+  void allChainsHaveOneLimit() {
+    assertThat(countResponses(4, List.of(List.of("10.0.0.1"))))
+        .singleElement(INTEGER)
+        .isBetween(210, 245);
+    assertThat(countResponses(4, Collections.nCopies(4, List.of("10.0.0.1"))))
+        .allSatisfy(count -> assertThat(count).isBetween(52, 68));
+  }
+
   @Test
   void theConnectionsOfAValidatorShareOneTurn() {
     BehaviorTestKit<BlockServer.Command> kit =
-        BehaviorTestKit.create(BlockServer.create(ChainKind.ALPHA, store, demand, nanos::get));
+        BehaviorTestKit.create(
+            BlockServer.create(ChainKind.ALPHA, store, demand, limit, nanos::get));
     List<TestInbox<Peer.Command>> inboxes = new ArrayList<>();
     for (int validator : List.of(1, 1, 2)) {
       inboxes.add(TestInbox.create());

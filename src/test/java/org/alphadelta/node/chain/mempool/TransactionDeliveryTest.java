@@ -616,6 +616,40 @@ class TransactionDeliveryTest extends ActorSystemTest {
   }
 
   @Test
+  void aSentryDropsWhatItsOwnStateRulesOut() {
+    block(pay(2, 0));
+    FakePeer validator = guardedValidator();
+    FakePeer stranger = peer("stranger", PeerClass.UNTRUSTED);
+    SignedTransaction ofNobody = pay(24, 0);
+    SignedTransaction tooMuch = pay(3, 0, Long.MAX_VALUE / 2);
+    SignedTransaction expired = payUntil(3, chains.alpha.height());
+
+    gossips(stranger, ofNobody, pay(2, 0), tooMuch, expired, pay(2, 1));
+
+    assertThat(reads(validator)).containsExactly(pay(2, 1));
+    gossips(stranger, ofNobody);
+    validator.hearsNothing();
+  }
+
+  @Test
+  void aLaggingSentryPassesAHotAccountAtOnceAndANewOneWhenItIsRepeated() {
+    FakePeer validator = guardedValidator();
+    FakePeer observer = peer("observer", PeerClass.UNTRUSTED);
+
+    gossips(observer, pay(2, 5_000), pay(24, 0), pay(2, 5_001));
+    assertThat(reads(validator)).containsExactly(pay(2, 5_000), pay(2, 5_001));
+
+    block(
+        TestChains.sign(
+            chains.alpha.chain(),
+            Actors.pair(2),
+            0,
+            TestChains.pay(Actors.pair(24).publicKey(), 500)));
+    gossips(observer, pay(24, 0));
+    assertThat(reads(validator)).containsExactly(pay(24, 0));
+  }
+
+  @Test
   void aSentryLetsItsPeersWaitForItsValidatorAndStoresWhenThatIsGone() {
     FakePeer validator = guardedValidator();
     FakePeer observer = peer("observer", PeerClass.UNTRUSTED);
