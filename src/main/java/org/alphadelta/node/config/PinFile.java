@@ -132,7 +132,7 @@ public final class PinFile {
     Map<ChainKind, BlockPin> blocks =
         root.has("blocks") ? parseBlockPins(root.path("blocks")) : Map.of();
     Optional<GenesisPairId> genesis =
-        network.flatMap(id -> parseGenesis(root, id, generation.intValue()));
+        network.flatMap(id -> parseGenesis(root, id, generation.intValue(0)));
     if (!problems.isEmpty() || network.isEmpty()) {
       return Optional.empty();
     }

@@ -156,8 +156,9 @@ class SignerCommandTest {
 
     assertThat(cli.run("signer", "status", "--home", home).out() + json.out())
         .doesNotContain("922337");
-    assertThat(json.json().path("sign_states").findValuesAsString("barred"))
-        .containsExactlyInAnyOrder("recovered-later", "stopped", "null");
+    assertThat(json.json().path("sign_states").findValues("barred"))
+        .map(JsonNode::stringValue)
+        .containsExactlyInAnyOrder("recovered-later", "stopped", null);
   }
 
   @Test

@@ -363,8 +363,9 @@ class RestServerTest {
                 .header(header, "192.0.2.1")
                 .POST(HttpRequest.BodyPublishers.ofString(json)));
     String id = world.transfer.id().hex();
-    assertThat(LoopbackServers.json(answer).findValuesAsString("id"))
-        .containsExactly(id, "null", id);
+    assertThat(LoopbackServers.json(answer).findValues("id"))
+        .map(JsonNode::stringValue)
+        .containsExactly(id, null, id);
     assertThat(LoopbackServers.json(answer).at("/results/1/problem/status").asInt()).isEqualTo(400);
     assertThat(servers.node.commands).hasSize(2).containsOnly(command + " " + world.transfer.id());
   }
