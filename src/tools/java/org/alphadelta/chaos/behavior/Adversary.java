@@ -51,6 +51,7 @@ public final class Adversary implements Interceptor {
   private final Deque<Transmission> added = new ArrayDeque<>();
 
   private boolean handling;
+  private boolean hasStarted;
   private boolean stopped;
   private long ticks;
 
@@ -98,6 +99,7 @@ public final class Adversary implements Interceptor {
     for (Context rule : rules) {
       boolean on = !stopped && schedule.isOn(rule.rule());
       if (on && started.add(rule)) {
+        hasStarted = true;
         rule.runBehaviorCode("start()", () -> rule.behavior().start(rule));
       } else if (!on && started.remove(rule)) {
         rule.runBehaviorCode("end()", () -> rule.behavior().end(rule));
@@ -109,28 +111,44 @@ public final class Adversary implements Interceptor {
   public void onOutgoing(Transmission outgoing) {
     Optional<ChainMemory> memory = outgoing.chain().flatMap(this::findAndRefreshChainMemory);
     memory.ifPresent(known -> updateMemoryFromOwnMessage(known, outgoing));
-    setOwnSignatureWithheld(outgoing, true);
+    Optional<SelfFilter> filter =
+        memory.filter(known -> outgoing.position().isPresent()).map(ChainMemory::filter);
+    filter.ifPresent(own -> own.recordOffered(outgoing.consensus().orElseThrow(), outgoing.to()));
     if (secondCopy && outgoing.position().isPresent() && !twinRuleAppliesTo(outgoing)) {
       return; // Outside its rule, the second copy only follows the chain.
     }
+    if (filter
+            .filter(own -> own.wasReplaced(outgoing.consensus().orElseThrow(), outgoing.to()))
+            .isPresent()
+        && rules.stream().noneMatch(rule -> applies(rule, outgoing))) {
+      return;
+    }
+    boolean isAttacking = secondCopy || (!isEndedByCalm() && hasStarted);
     memory
-        .filter(known -> secondCopy || !isEndedByCalm())
         .map(
             known ->
                 filterConsensus(
                     outgoing,
-                    m -> known.filter().withoutWithheldSignatures(m, outgoing.to(), quorum(known))))
+                    m ->
+                        known
+                            .filter()
+                            .withoutWithheldSignatures(
+                                m, outgoing.to(), quorum(known), isAttacking)))
         .orElse(Optional.of(outgoing))
         .ifPresent(
             message ->
                 applyRulesAndSendAdditions(
-                    message, true, passed -> transmitAndRecordIfAltered(outgoing, passed)));
-  }
-
-  /** Sends what the rules have made of a message. It counts as withheld unless it is unchanged. */
-  private void transmitAndRecordIfAltered(Transmission original, Transmission passed) {
-    setOwnSignatureWithheld(original, !passed.equals(original));
-    transmit(passed);
+                    message,
+                    true,
+                    passed -> {
+                      filter.ifPresent(
+                          own ->
+                              own.recordSent(
+                                  message.consensus().orElseThrow(),
+                                  message.to(),
+                                  !passed.equals(message)));
+                      transmit(passed);
+                    }));
   }
 
   @Override
@@ -142,18 +160,6 @@ public final class Adversary implements Interceptor {
   private boolean twinRuleAppliesTo(Transmission message) {
     return rules.stream()
         .anyMatch(rule -> rule.rule().does().equals(TWIN) && applies(rule, message));
-  }
-
-  private void setOwnSignatureWithheld(Transmission own, boolean withheld) {
-    if (own.position().isPresent()) {
-      own.chain()
-          .flatMap(this::findAndRefreshChainMemory)
-          .ifPresent(
-              memory ->
-                  memory
-                      .filter()
-                      .recordOwnSignature(own.consensus().orElseThrow(), own.to(), withheld));
-    }
   }
 
   /** Learns the height from what the honest node sends. */

@@ -110,7 +110,10 @@ public final class Message {
     dropped = true;
   }
 
-  /** Passes on another message of the same chain instead. */
+  /**
+   * Passes on another message of the same chain instead. The node's own vote or proposal then
+   * reaches only the peers to which a behaviour lets it pass, also after the rule has ended.
+   */
   public void replace(ConsensusMessage other) {
     replace(new PeerMessage.ConsensusFrame(chain().name().kind(), other));
   }

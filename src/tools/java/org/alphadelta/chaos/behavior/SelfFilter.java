@@ -31,30 +31,58 @@ public final class SelfFilter {
 
   private final List<PublicKey> keys;
 
-  /** For each recent signature of the honest node, the peers from which it has been withheld. */
-  private final BoundedMap<Signature, Set<String>> own = new BoundedMap<>(MAX_SIGNATURES);
+  private final BoundedMap<Signature, Fate> own = new BoundedMap<>(MAX_SIGNATURES);
+
+  /** What the behaviours have done with a recent signature of the honest node. */
+  private static final class Fate {
+    final Set<String> passedTo = new HashSet<>();
+    final Set<String> withheldFrom = new HashSet<>();
+    boolean isReplaced;
+  }
 
   SelfFilter(List<PublicKey> keys) {
     this.keys = keys;
   }
 
-  /** Notes whether a vote or proposal of the honest node has been withheld from a peer. */
-  void recordOwnSignature(ConsensusMessage message, String peer, boolean withheld) {
-    if (message instanceof VoteMessage m) {
-      recordOwnSignature(m.vote().signature(), peer, withheld);
-    } else if (message instanceof ProposalMessage m) {
-      recordOwnSignature(m.proposal().signature(), peer, withheld);
-    }
+  /** Notes that the honest node wants to send its vote or proposal, which has not passed yet. */
+  void recordOffered(ConsensusMessage message, String peer) {
+    signatureOf(message)
+        .filter(one -> own.get(one).isEmpty())
+        .ifPresent(one -> own.put(one, new Fate()));
+    findFate(message).ifPresent(fate -> fate.withheldFrom.add(peer));
   }
 
-  private void recordOwnSignature(Signature signature, String peer, boolean withheld) {
-    Set<String> peers = own.get(signature).orElseGet(HashSet::new);
-    own.put(signature, peers);
-    if (withheld) {
-      peers.add(peer);
-    } else {
-      peers.remove(peer);
-    }
+  /** Notes that the message has left for a peer, or another one in its place. */
+  void recordSent(ConsensusMessage message, String peer, boolean isReplaced) {
+    findFate(message)
+        .ifPresent(
+            fate -> {
+              if (isReplaced) {
+                fate.isReplaced = true;
+              } else {
+                fate.passedTo.add(peer);
+                fate.withheldFrom.remove(peer);
+              }
+            });
+  }
+
+  /** Returns whether sending this vote or proposal to the peer would undo a replacement. */
+  boolean wasReplaced(ConsensusMessage message, String peer) {
+    return findFate(message)
+        .filter(fate -> fate.isReplaced && !fate.passedTo.contains(peer))
+        .isPresent();
+  }
+
+  private Optional<Fate> findFate(ConsensusMessage message) {
+    return signatureOf(message).flatMap(own::get);
+  }
+
+  private static Optional<Signature> signatureOf(ConsensusMessage message) {
+    return switch (message) {
+      case VoteMessage m -> Optional.of(m.vote().signature());
+      case ProposalMessage m -> Optional.of(m.proposal().signature());
+      default -> Optional.empty();
+    };
   }
 
   /** Removes the signatures of this key that the honest node has not made. */
@@ -62,16 +90,27 @@ public final class SelfFilter {
     return withoutSignatures(keys, signature -> own.get(signature).isEmpty(), quorum, message);
   }
 
-  /** Removes the signatures that have been withheld from a peer from an answer or a polka. */
+  /**
+   * Removes from an answer or a polka, also that of a proposal, the own signatures that no
+   * behaviour has let pass.
+   *
+   * @param isAttacking whether behaviours have begun, and the calm has not ended them. Otherwise
+   *     only replaced signatures stay secret.
+   */
   Optional<ConsensusMessage> withoutWithheldSignatures(
-      ConsensusMessage message, String peer, int quorum) {
-    return message instanceof HeightAnswer || message instanceof PolkaMessage
-        ? withoutSignatures(
-            keys,
-            signature -> own.get(signature).filter(peers -> peers.contains(peer)).isPresent(),
-            quorum,
-            message)
-        : Optional.of(message);
+      ConsensusMessage message, String peer, int quorum, boolean isAttacking) {
+    Optional<Signature> offered = signatureOf(message);
+    Predicate<Fate> isSecret =
+        fate ->
+            !fate.passedTo.contains(peer)
+                && (fate.isReplaced || (isAttacking && !fate.withheldFrom.isEmpty()));
+    return withoutSignatures(
+        keys,
+        one ->
+            !offered.equals(Optional.of(one))
+                && own.get(one).map(isSecret::test).orElse(isAttacking),
+        quorum,
+        message);
   }
 
   /** Removes the unwanted signatures of a key. A polka survives if it still has a quorum. */
