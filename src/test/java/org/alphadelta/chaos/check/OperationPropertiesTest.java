@@ -417,6 +417,26 @@ public class OperationPropertiesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"true, false, VALID", "true, true, INVALID", "false, false, INVALID"})
+  void aNoStandsOnlyIfItWasTypedAndNoYesSucceeded(
+      boolean typedNo, boolean castYes, Verdict verdict) {
+    HandMadeRun operated = runOf(OperationCall.of("upgrade", Arguments.NONE));
+    Hash id = propose(operated, 2);
+    operated.decide(
+        ALPHA,
+        operated.next(ALPHA, operated.transaction("v3", 0, new Payload.CastVote(id, Ballot.NO))));
+    if (typedNo) {
+      operated.add(new Event.VoteTyped("v3", id, false, false));
+    }
+    operated.add(new Event.VoteTyped("v3", id, true, castYes));
+    operated.add(
+        new Event.OperationEnded(
+            1, OperationOutcome.REJECTED, "", Optional.empty(), Optional.of(id)));
+
+    assertThat(operated.verdict("governance-rules")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "2, v3 v4, REJECTED, VALID",
     "3, v4, REJECTED, INVALID",

@@ -116,8 +116,8 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
 
   /**
    * Names the committee. This validator is the scenario's Byzantine node. Another member keeps the
-   * name that it has in the genesis if the scenario uses that name too. The rest get the scenario's
-   * remaining names in the order of the committee, and then the start of their key.
+   * name that it has in the genesis. The rest get the scenario's remaining names in the order of
+   * the committee, and then the start of their key.
    */
   public Roster roster(Scenario scenario) {
     String self = scenario.byzantine().getFirst();
@@ -130,9 +130,10 @@ public record OwnValidator(NodeConfig config, PublicKey key, GenesisPair genesis
           .committee()
           .name(member)
           .map(DisplayName::text)
-          .filter(name -> !member.equals(key) && free.remove(name))
+          .filter(name -> !member.equals(key) && !name.equals(self))
           .ifPresent(name -> names.put(member, name));
     }
+    free.removeAll(names.values());
     List<Roster.Node> nodes = new ArrayList<>();
     for (Member member : genesis.committee().members()) {
       String name =

@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -92,6 +93,8 @@ public final class GovernanceRules extends NamedProperty {
   /** The tally of each proposal, by the heights of the blocks that may have changed it. */
   private final Map<Hash, NavigableMap<Long, Tally>> tallies = new HashMap<>();
 
+  private final Set<Event.VoteTyped> typed = new HashSet<>();
+
   public GovernanceRules() {
     super(
         "governance-rules",
@@ -100,7 +103,9 @@ public final class GovernanceRules extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
+    if (event instanceof Event.VoteTyped vote) {
+      typed.add(vote);
+    } else if (event instanceof Event.OperationEnded ended && ended.failure().isEmpty()) {
       ended
           .proposal()
           .map(proposals::get)
@@ -108,7 +113,7 @@ public final class GovernanceRules extends NamedProperty {
     }
   }
 
-  private static void checkOutcome(
+  private void checkOutcome(
       Event.OperationEnded ended, Count count, RunFacts run, PropertyFindings findings) {
     findings.checked();
     ObservedChain alpha = run.chain(count.chain());
@@ -137,11 +142,20 @@ public final class GovernanceRules extends NamedProperty {
         PublicKey key = run.node(node).keyIn(count.voters());
         if (count.ballots().containsKey(key)
             && count.hasYes(key)
-                != run.operations().stageBeforeOperation().supporters(upgrade).contains(node)) {
+                != run.operations().stageBeforeOperation().supporters(upgrade).contains(node)
+            && (count.hasYes(key) || !mayHaveOnlyCastNo(node, ended.proposal().orElseThrow()))) {
           findings.violation(node + " has cast another vote than its operator.", node);
         }
       }
     }
+  }
+
+  /** An operator who wants a Yes may have typed a No before, which stands if every Yes fails. */
+  private boolean mayHaveOnlyCastNo(String node, Hash proposal) {
+    return typed.contains(
+            new Event.VoteTyped(node, proposal, /* agrees= */ false, /* isCast= */ false))
+        && !typed.contains(
+            new Event.VoteTyped(node, proposal, /* agrees= */ true, /* isCast= */ true));
   }
 
   private static boolean shouldHaveUpgradeVotes(
