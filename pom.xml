@@ -857,6 +857,22 @@
               </resources>
             </configuration>
           </execution>
+          <execution>
+            <id>chaos-library</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/tools/maven</directory>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
 
@@ -1139,6 +1155,25 @@
                   <move file="${copy}.part" tofile="${copy}"/>
                 </sequential>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A jar with a classifier cannot depend on its own project's jar, so the tools get a name of their own. -->
+            <id>chaos-library</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${project.build.directory}/adn-tools.jar</file>
+              <pomFile>${project.build.directory}/adn-chaos.pom</pomFile>
             </configuration>
           </execution>
         </executions>

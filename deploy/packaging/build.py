@@ -101,6 +101,7 @@ def javadoc(jdk, folder):
     sources = SOURCES / "src/tools/java/org/alphadelta/chaos"
     files = sorted(file for name in ("behavior", "check", "history", "run", "scenario", "workload") for file in (sources / name).glob("*.java"))
     files += [sources / "operations" / f"{name}.java" for name in ("Operation", "Operator")]
+    files += [file for name in ("Block", "BlockProposal", "Payload", "Transaction", "Vote") for file in (SOURCES / "src/main/java").rglob(f"{name}.java")]
     output(jdk / "bin/javadoc", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-locale", "en", "-quiet", "-notimestamp",
            "-Xdoclint:none", "-noindex", "--no-fonts", "-encoding", "UTF-8", "-doctitle", "adn chaos", "-d", folder,
            "-cp", SOURCES / "target/network-upgrades/adn-tools.jar", *files)

@@ -27,7 +27,10 @@ import org.alphadelta.storage.leveldb.NativeLibrary;
 public record Launch(
     String launcher, Path java, List<String> options, String classPath, Optional<Path> archive) {
   private static final String MAIN = "org.alphadelta.app.Main";
-  private static final List<String> TOOLS = List.of("adn-tools.jar", "adn-training.jar");
+
+  /** The names of the tools' jars in a package, and in a Maven repository. */
+  private static final Pattern TOOLS = Pattern.compile("adn-(tools|training|chaos-[^/]+)\\.jar$");
+
   private static final String LOGGING = "logback.configurationFile";
   private static final String OWN_ARCHIVE = "cds-node-";
   private static final String CACHE_SUFFIX = ".aot";
@@ -155,7 +158,7 @@ public record Launch(
    */
   private static String withoutTools(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator, -1))
-        .filter(entry -> TOOLS.stream().noneMatch(entry::endsWith))
+        .filter(TOOLS.asPredicate().negate())
         .collect(Collectors.joining(File.pathSeparator));
   }
 

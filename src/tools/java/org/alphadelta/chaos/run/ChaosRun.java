@@ -24,8 +24,8 @@ import org.alphadelta.core.OperatorError;
 import org.alphadelta.harness.Directories;
 
 /**
- * Runs a scenario from a test, with JUnit or any other framework. It needs {@code adn-tools.jar} on
- * the class path.
+ * Runs a scenario from a test, with JUnit or any other framework. It needs only the dependency
+ * {@code org.alphadelta:adn-chaos}.
  *
  * <pre>{@code
  * ChaosRun.text("byzantine.v4 = [{ does = late-precommits }]")

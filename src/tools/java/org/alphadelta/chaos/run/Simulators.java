@@ -18,13 +18,15 @@ import java.util.function.BinaryOperator;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.harness.JvmOptionsFile;
 import org.alphadelta.harness.simulator.Sandbox;
 import org.alphadelta.node.api.json.Json;
 
 /**
  * The JVMs in which a search runs {@link SimulatedRun}. A JVM simulates one machine at a time, and
  * its first run costs four times as much as a later one. So several runs at once need several
- * worker processes, which stay until {@link #close}. A single run at a time stays in this JVM.
+ * worker processes, which stay until {@link #close}. A single run at a time stays in this JVM,
+ * unless that lacks the simulator's options, as that of a user's test does.
  *
  * <p>A worker speaks in lines of JSON on its standard streams, and exits when its input ends.
  */
@@ -40,8 +42,11 @@ public final class Simulators implements AutoCloseable {
   /** A call of the run to the outside, its reply, or the end of the run. */
   private record Message(String topic, String text) {}
 
+  /** Workers for single runs. They stay warm until this JVM ends. */
+  private static final Queue<Process> LASTING = new ConcurrentLinkedQueue<>();
+
   private final int count;
-  private final Queue<Process> idle = new ConcurrentLinkedQueue<>();
+  private final Queue<Process> own = new ConcurrentLinkedQueue<>();
 
   /** Prepares for {@code count} runs at once. A worker starts when a run needs it. */
   public Simulators(int count) {
@@ -66,9 +71,10 @@ public final class Simulators implements AutoCloseable {
    * @throws IllegalStateException if the simulation or its worker fails. The worker is replaced.
    */
   String run(List<Path> jars, long seed, BinaryOperator<String> outside) {
-    if (count == 1) {
+    if (count == 1 && Sandbox.fitsThisJvm()) {
       return Sandbox.with(jars).run(seed, SimulatedRun.class, outside);
     }
+    Queue<Process> idle = count == 1 ? LASTING : own;
     Process worker = Objects.requireNonNullElseGet(idle.poll(), Simulators::startWorker);
     boolean isReusable = false;
     try {
@@ -126,7 +132,10 @@ public final class Simulators implements AutoCloseable {
     List<String> command =
         new ArrayList<>(List.of("sh", "-c", "trap '' HUP INT TERM; exec \"$@\"", "sh"));
     command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+    command.addAll(
+        Sandbox.fitsThisJvm()
+            ? ManagementFactory.getRuntimeMXBean().getInputArguments()
+            : JvmOptionsFile.options("all", "chaos", "simulation"));
     command.addAll(
         List.of("-cp", System.getProperty("java.class.path", ""), Simulators.class.getName()));
     try {
@@ -139,7 +148,7 @@ public final class Simulators implements AutoCloseable {
   /** Ends the workers. No run may be in progress. */
   @Override
   public void close() {
-    for (Process worker = idle.poll(); worker != null; worker = idle.poll()) {
+    for (Process worker = own.poll(); worker != null; worker = own.poll()) {
       worker.destroyForcibly().onExit().join();
     }
   }

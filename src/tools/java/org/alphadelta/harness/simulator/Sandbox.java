@@ -71,10 +71,15 @@ public final class Sandbox extends URLClassLoader {
     return SHARED.computeIfAbsent(List.copyOf(jars), Sandbox::create);
   }
 
-  private static Sandbox create(List<Path> jars) {
-    if (!Stream.of(Thread.class, LockSupport.class)
+  /** Returns whether this JVM was started with {@link #JVM_OPTIONS}. */
+  public static boolean fitsThisJvm() {
+    return Stream.of(Thread.class, LockSupport.class)
         .allMatch(
-            type -> type.getModule().isOpen(type.getPackageName(), Sandbox.class.getModule()))) {
+            type -> type.getModule().isOpen(type.getPackageName(), Sandbox.class.getModule()));
+  }
+
+  private static Sandbox create(List<Path> jars) {
+    if (!fitsThisJvm()) {
       throw OperatorError.usage(
           "The simulator needs these JVM options: " + String.join(" ", JVM_OPTIONS));
     }
