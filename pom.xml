@@ -308,14 +308,14 @@
       <version>${bouncycastle.version}</version>
     </dependency>
     <dependency>
-      <!-- Native Ed25519 (ADR 116). Every build machine packs this one platform, so that all builds are equal. -->
+      <!-- Native Ed25519 (docs/design.md#ed25519). Every build machine packs this one platform, so that all builds are equal. -->
       <groupId>software.amazon.cryptools</groupId>
       <artifactId>AmazonCorrettoCryptoProvider</artifactId>
       <version>${corretto.version}</version>
       <classifier>linux-x86_64</classifier>
     </dependency>
     <dependency>
-      <!-- Keys in a PKCS#11 token (ADR 126). The JDK's provider has no EdDSA. -->
+      <!-- Keys in a PKCS#11 token (docs/design.md#remote-signer). The JDK's provider has no EdDSA. -->
       <groupId>org.xipki</groupId>
       <artifactId>ipkcs11wrapper</artifactId>
       <version>${ipkcs11wrapper.version}</version>
@@ -617,7 +617,7 @@
           <include>**/*.md</include>
         </includes>
         <excludes>
-          <exclude>adr/**</exclude>
+          <exclude>design.md</exclude>
         </excludes>
       </resource>
       <resource>
@@ -1059,7 +1059,7 @@
           <execution>
             <!--
               No jar may announce a security provider. A runtime without all of the JDK's providers, such as the packaged one,
-              would create it at the first use of TLS, and so load the native library in every command (ADR 116).
+              would create it at the first use of TLS, and so load the native library in every command (docs/design.md#ed25519).
             -->
             <id>repack-crypto-libraries</id>
             <phase>prepare-package</phase>

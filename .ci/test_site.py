@@ -35,10 +35,10 @@ class SiteTest(unittest.TestCase):
                 self.assertEqual(any(hooks.find_bad_links(Path(site))), tag in bad, tag)
 
     def test_warns_of_a_page_that_no_index_lists(self):
-        files = [File(name, "docs", "site", False) for name in ("listed.md", "new.md", "adr/0000-new.md")]
+        files = [File(name, "docs", "site", False) for name in ("listed.md", "new.md", "design.md")]
         with self.assertLogs(hooks.log, "WARNING") as logged:
             hooks.on_nav(SimpleNamespace(pages=[SimpleNamespace(file=files[0])]), Files(files))
-        self.assertEqual([each.message.split()[0] for each in logged.records], ["new.md", "adr/0000-new.md"])
+        self.assertEqual([each.message.split()[0] for each in logged.records], ["new.md"])
 
     def test_the_notices_list_every_library_in_the_source_maps_of_the_theme(self):
         maps = "".join(path.read_text(encoding="utf-8") for path in Path(get_theme_dir("material")).glob("assets/*/*.map"))
@@ -116,7 +116,7 @@ class SearchTest(unittest.TestCase):
     def test_the_pages_for_contributors_stay_out(self):
         for query in self.CONTRIBUTORS:
             for result in self.report["typed"][query]:
-                self.assertNotRegex(result["page"], "^adr/|review-map")
+                self.assertNotRegex(result["page"], "^design|review-map")
 
     def test_every_name_leads_to_a_section_that_has_it_and_finds_its_reference(self):
         index = (documents.SITE / "search/search_index.js").read_text().removeprefix("var __index = ").rstrip(";\n")

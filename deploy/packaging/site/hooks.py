@@ -23,7 +23,7 @@ REFERENCE = SOURCES / "target/reference"
 COPIES = SOURCES / "target/site-sources"
 LINK = re.compile(r"(?<=\]\()(?!\w+:|/)[^)#\s]+")
 LIST_MARKER = re.compile(r"([-*]|\d+\.) +")
-FOR_CONTRIBUTORS = ("adr/", "background/review-map.")  # in neither the navigation nor the search
+FOR_CONTRIBUTORS = ("design.", "background/review-map.")  # in neither the navigation nor the search
 log = logging.getLogger("mkdocs.adn")
 
 
@@ -139,11 +139,10 @@ def on_page_content(content, **_):
 
 def on_nav(nav, files, **_):
     """A reader must be able to find every page of docs/. CONTRIBUTING.md leads to those for contributors."""
-    listed = {page.file.src_uri for page in nav.pages} | {"adr/README.md", "background/review-map.md"}
-    listed |= {"adr/" + link for link in LINK.findall(read_as_page(DOCS / "adr/README.md"))}
+    listed = {page.file.src_uri for page in nav.pages}
     for name in (file.src_uri for file in files.documentation_pages()):
-        if name not in listed and not name.startswith(("project/", "source/")):
-            log.warning(f"{name} is missing from {'docs/adr/README.md' if name.startswith('adr/') else 'the nav of mkdocs.yml'}.")
+        if name not in listed and not name.startswith(("project/", "source/", *FOR_CONTRIBUTORS)):
+            log.warning(f"{name} is missing from the nav of mkdocs.yml.")
 
 
 def on_post_page(output, **_):

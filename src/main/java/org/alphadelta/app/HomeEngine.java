@@ -15,7 +15,10 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.leveldb.LevelEngine;
 import org.alphadelta.storage.leveldb.NativeLibrary;
 
-/** Settles the LevelDB engine of a starting node, before anything opens a database (ADR 177). */
+/**
+ * Settles the LevelDB engine of a starting node, before anything opens a database
+ * (docs/design.md#leveldb-engine).
+ */
 final class HomeEngine {
   private HomeEngine() {}
 

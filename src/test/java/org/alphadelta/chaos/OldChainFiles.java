@@ -40,7 +40,7 @@ record OldChainFiles(Path directory, SortedMap<Path, Hash> hashes) {
 
   /**
    * An index follows from the blocks, and an open store may save, merge or rebuild it at any time
-   * (ADR 179). {@code adn journal verify} checks that it belongs to these blocks.
+   * (docs/design.md#indexes). {@code adn journal verify} checks that it belongs to these blocks.
    */
   private static boolean isIndex(Path file) {
     return file.toString().contains("/blocks/index/");

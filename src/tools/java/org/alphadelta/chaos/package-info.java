@@ -31,7 +31,7 @@
  * chaos/check/Liveness} calls that overdue a minute after the faults have ended. What a node must
  * say about one fault is an <em>expectation</em>, which a scripted scenario states. A check that
  * needs an excuse for other faults is an expectation too, and does not belong in drawn scenarios
- * (ADR 171).
+ * (docs/design.md#one-judge).
  *
  * <h2>Operations</h2>
  *

@@ -7,10 +7,10 @@
  *
  * <p>{@code harness/simulator/Sandbox} loads a second copy of adn and Akka, whose calls for time,
  * threads, randomness, sockets and processes go to a simulated machine ({@code
- * docs/adr/0151-a-simulated-machine.md}). One queue of events runs all its threads in an order that
- * follows from a seed. The real start-up, actors, LevelDB, TLS, signer and commands run there, and
- * so does a test marked {@code @Simulated}. {@code chaos/search/Explorer} draws scenarios for it.
- * It forecasts outcomes only to choose operations; no verdict depends on it. {@code
+ * docs/design.md#simulator}). One queue of events runs all its threads in an order that follows
+ * from a seed. The real start-up, actors, LevelDB, TLS, signer and commands run there, and so does
+ * a test marked {@code @Simulated}. {@code chaos/search/Explorer} draws scenarios for it. It
+ * forecasts outcomes only to choose operations; no verdict depends on it. {@code
  * chaos/nodes/PowerCuts} cuts the power of a {@code harness/simulator/Computer}, which then loses
  * unsynced changes to its files.
  *

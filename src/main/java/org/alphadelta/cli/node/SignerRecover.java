@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code adn signer recover}: lets a validator sign again after its signing state was lost or
- * restored (ADR 131). {@link SignerRecovery} has the rules.
+ * restored (docs/design.md#recovery). {@link SignerRecovery} has the rules.
  */
 @Command(
     name = "recover",

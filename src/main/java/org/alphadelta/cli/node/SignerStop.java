@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
 
 /**
  * {@code adn signer stop}: ends all signing on a network that has lost its quorum for good, and
- * then writes the {@link StopReport} that its relaunch needs (ADR 167). It may be repeated.
+ * then writes the {@link StopReport} that its relaunch needs (docs/design.md#relaunch). It may be
+ * repeated.
  */
 @Command(
     name = "stop",

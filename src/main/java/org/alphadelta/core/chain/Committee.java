@@ -24,7 +24,8 @@ import org.alphadelta.core.codec.Field;
  * blocks.
  *
  * @param parameters the parameters of the heights that this committee signs, if the governors have
- *     replaced those of the genesis. Every proof of a committee thus proves them too (ADR 165).
+ *     replaced those of the genesis. Every proof of a committee thus proves them too
+ *     (docs/design.md#parameters).
  */
 @Encoded(maxBytes = Committee.MAX_BYTES)
 public record Committee(

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>BouncyCastle defines which signatures are valid. After {@link #loadNative}, native code is
  * asked first. It can only accept signatures that BouncyCastle accepts too, and BouncyCastle
- * decides all others, so the verdict does not depend on the platform (ADR 116).
+ * decides all others, so the verdict does not depend on the platform (docs/design.md#ed25519).
  */
 public final class Ed25519 {
   /** The number of decoded public keys that a verifier caches (about 1 MB). */

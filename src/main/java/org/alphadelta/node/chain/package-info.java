@@ -13,7 +13,7 @@
  *   <li><b>Command.</b> {@code adn tx transfer} ({@code operator/wallet/Payment}) drafts a transfer
  *       with a nonce and the sender's next sequence number. It later reports success, or drafts
  *       another, only when {@code operator/wallet/OutcomeProver} has proven the outcome ({@code
- *       docs/adr/0142-a-payment-ends-with-proof.md}).
+ *       docs/design.md#payments}).
  *   <li><b>Signature.</b> With {@code --key}, the command signs and posts to any node's public
  *       port. With {@code --home}, it posts to the admin port, which listens on loopback and needs
  *       a token, and {@code Mempool} signs with the validator's key. It stores the transaction in
@@ -47,7 +47,7 @@
  *
  * <p>A node that is behind does not gossip or vote on the blocks that it missed. {@code
  * protocol/ledger/sync/BlockSync} fetches those blocks from peers. They come in batches ({@code
- * docs/adr/0161-catch-up-by-hash-links.md}) of up to 50 with one certificate ({@code
+ * docs/design.md#block-sync}) of up to 50 with one certificate ({@code
  * protocol/ledger/block/BlockBatch}). {@code protocol/ledger/SyncRule} checks the hash links and
  * that certificate. The ledger then executes the batch and stores it with one sync. Meanwhile the
  * node fetches the next blocks.

@@ -29,10 +29,10 @@
  *       counts.
  * </ol>
  *
- * <p>New parameters and rules ({@code docs/adr/0165-parameters-travel-with-the-committee.md}) take
- * the same path, within {@code protocol/governance/ParameterBounds} and after a notice period. The
- * committee carries them, so read them from {@code protocol/ledger/ChainHead} or from the committee
- * of a height, never from the genesis.
+ * <p>New parameters and rules ({@code docs/design.md#parameters}) take the same path, within {@code
+ * protocol/governance/ParameterBounds} and after a notice period. The committee carries them, so
+ * read them from {@code protocol/ledger/ChainHead} or from the committee of a height, never from
+ * the genesis.
  *
  * <h2>Versions of the rules</h2>
  *

@@ -34,8 +34,8 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
- * Opens the journal of a home (ADR 176). A stopped node's journal is read from its files, and a
- * running node's through its admin port. If the node fails, the files remain.
+ * Opens the journal of a home (docs/design.md#partial-journals). A stopped node's journal is read
+ * from its files, and a running node's through its admin port. If the node fails, the files remain.
  */
 public final class HomeJournal {
   /** How long a node may take to list its streams before its files are read instead. */

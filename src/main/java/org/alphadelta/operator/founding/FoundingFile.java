@@ -69,7 +69,7 @@ public record FoundingFile(
   }
 
   /**
-   * The last certified blocks of a network that has lost its quorum (ADR 167).
+   * The last certified blocks of a network that has lost its quorum (docs/design.md#relaunch).
    *
    * @param stayers whether the blocks are those of the validators that stayed after an upgrade.
    *     Otherwise both chains end at their splits.

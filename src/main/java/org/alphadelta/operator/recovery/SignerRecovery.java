@@ -50,9 +50,9 @@ import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.StateClaim;
 
 /**
- * Lets a validator sign again after its signing state was lost or restored (ADR 131). {@link
- * CertifiedHeights} asks the chains, {@link ChainTip} chooses the watermarks, and the {@link
- * StateOwner} stores them once the operator has accepted all of them.
+ * Lets a validator sign again after its signing state was lost or restored
+ * (docs/design.md#recovery). {@link CertifiedHeights} asks the chains, {@link ChainTip} chooses the
+ * watermarks, and the {@link StateOwner} stores them once the operator has accepted all of them.
  */
 public final class SignerRecovery {
   /**

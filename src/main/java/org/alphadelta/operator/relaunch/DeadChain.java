@@ -67,8 +67,9 @@ import org.alphadelta.storage.chain.snapshot.StateFiles;
 
 /**
  * One chain of a network that has lost its quorum: a scratch copy of somebody's store, and what the
- * stop reports show of the chain's end (ADR 167). Only what a wallet would count is believed, so
- * the chain ends at its split, unless the founders relaunch the remaining validators' network.
+ * stop reports show of the chain's end (docs/design.md#relaunch). Only what a wallet would count is
+ * believed, so the chain ends at its split, unless the founders relaunch the remaining validators'
+ * network.
  */
 public final class DeadChain {
   private static final SignatureVerifier VERIFIER = Ed25519.verifier();

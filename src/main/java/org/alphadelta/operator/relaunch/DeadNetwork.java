@@ -27,7 +27,7 @@ import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /**
- * The verified ends of both chains of a network that has lost its quorum (ADR 167).
+ * The verified ends of both chains of a network that has lost its quorum (docs/design.md#relaunch).
  *
  * @param delta is of an earlier generation than {@code alpha} if an upgrade was waiting for it
  */

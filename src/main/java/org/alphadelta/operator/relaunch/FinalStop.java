@@ -47,7 +47,8 @@ import org.alphadelta.storage.signing.StateClaim;
 
 /**
  * Ends a validator's signing for good, and then makes the {@link StopReport} that a relaunch needs
- * (ADR 167). The stop is on disk before the report is signed, so no later vote can contradict it.
+ * (docs/design.md#relaunch). The stop is on disk before the report is signed, so no later vote can
+ * contradict it.
  */
 public final class FinalStop {
   /** The running pair, and the source or the target of an upgrade under way. */

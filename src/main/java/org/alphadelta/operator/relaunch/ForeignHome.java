@@ -60,9 +60,10 @@ import org.alphadelta.storage.genesis.AttestationFile;
 import org.alphadelta.storage.genesis.CertificateStore;
 
 /**
- * Opens the chains of a home that anybody may have written, for a relaunch (ADR 167). Trust begins
- * at the founder's pin file, as a wallet's does. The home supplies only proofs, and stays as it is.
- * Methods fail with exit code 3 if a proof is false, and with 4 if the home lacks something.
+ * Opens the chains of a home that anybody may have written, for a relaunch
+ * (docs/design.md#relaunch). Trust begins at the founder's pin file, as a wallet's does. The home
+ * supplies only proofs, and stays as it is. Methods fail with exit code 3 if a proof is false, and
+ * with 4 if the home lacks something.
  */
 final class ForeignHome {
   private static final SignatureVerifier VERIFIER = Ed25519.verifier();

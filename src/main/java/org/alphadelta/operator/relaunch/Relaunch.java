@@ -33,7 +33,8 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
- * Founds a new network on the accounts of one that has lost its quorum for good (ADR 167).
+ * Founds a new network on the accounts of one that has lost its quorum for good
+ * (docs/design.md#relaunch).
  *
  * @param oldHome any node's home on the old network. It is not trusted, and not changed.
  * @param oldPins the old network's pin file, at which all trust begins

@@ -17,8 +17,8 @@ import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
 import org.alphadelta.protocol.ledger.transaction.Transaction;
 
 /**
- * Makes one payment, at most once (ADR 142). All attempts have the same nonce, and one follows
- * another only after proof that the earlier one can never count.
+ * Makes one payment, at most once (docs/design.md#payments). All attempts have the same nonce, and
+ * one follows another only after proof that the earlier one can never count.
  */
 public final class Payment {
   private final Delivery delivery;

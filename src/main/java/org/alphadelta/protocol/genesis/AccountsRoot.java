@@ -31,8 +31,8 @@ public record AccountsRoot(
   }
 
   /**
-   * The last certified block of the old chain (ADR 167). It gives each restart its own genesis
-   * hash.
+   * The last certified block of the old chain (docs/design.md#relaunch). It gives each restart its
+   * own genesis hash.
    *
    * @param receipts the number of receipts in the tree
    */

@@ -29,7 +29,8 @@ import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 
 /**
- * Proves the root of the accounts tree that one chain inherits from its predecessor (ADR 112).
+ * Proves the root of the accounts tree that one chain inherits from its predecessor
+ * (docs/design.md#inherited-accounts).
  *
  * <p>The two kinds of proof rest on different keys. {@link FromFirstBlock} is signed by the new
  * committee, and anybody may accept it from a peer. {@link FromSource} is signed by the old

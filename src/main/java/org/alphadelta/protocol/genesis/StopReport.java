@@ -24,8 +24,9 @@ import org.alphadelta.protocol.consensus.message.VoteType;
 import org.alphadelta.protocol.ledger.block.Block;
 
 /**
- * What a node or a signer knows about the end of a network that has lost its quorum (ADR 167).
- * {@code adn signer stop} writes it. It holds no secret, and a reader believes only its signatures.
+ * What a node or a signer knows about the end of a network that has lost its quorum
+ * (docs/design.md#relaunch). {@code adn signer stop} writes it. It holds no secret, and a reader
+ * believes only its signatures.
  *
  * @param awaitsSigner whether this comes from a node whose remote signer must be stopped too
  */

@@ -28,8 +28,7 @@
  * stops signing and writes a {@code protocol/genesis/StopReport}. {@code
  * operator/relaunch/ForeignHome} verifies a copy of the old chains as a wallet would, and ends them
  * at a split. {@code operator/relaunch/DeadNetwork} checks the choice against the reports, and the
- * genesis takes both accounts trees as they are ({@code
- * docs/adr/0167-restart-after-a-lost-quorum.md}).
+ * genesis takes both accounts trees as they are ({@code docs/design.md#relaunch}).
  */
 @NullMarked
 package org.alphadelta.protocol.genesis;

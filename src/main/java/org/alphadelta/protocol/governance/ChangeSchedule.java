@@ -14,7 +14,7 @@ import org.alphadelta.core.chain.Role;
 
 /**
  * Decides validator changes at the start of each Alpha block, after any upgrade that is due and
- * before the block's transactions (ADR 121). All methods are pure.
+ * before the block's transactions (docs/design.md#validator-changes). All methods are pure.
  *
  * <ol>
  *   <li>Approving a change lapses every other open proposal, for a change or for an upgrade, and no
@@ -30,7 +30,7 @@ import org.alphadelta.core.chain.Role;
  *       that have won theirs, unless they were proposed after the request had waited its two
  *       periods.
  *   <li>New parameters are approved only after a notice period, which begins with the winning vote.
- *       A change of a member can therefore overtake them (ADR 165).
+ *       A change of a member can therefore overtake them (docs/design.md#parameters).
  *   <li>A new version of the rules also needs five sixths of all validators to answer one <em>roll
  *       call</em> after that period. Each call forgets all earlier answers, so a validator that has
  *       stopped or gone back to an older build does not count. An earlier roll call, right after

@@ -8,8 +8,8 @@ import org.alphadelta.core.chain.NetworkId;
 
 /**
  * Limits the validator changes of a chain, so that the certificate of an upgrade can always carry
- * the proofs of all of them (ADR 125). An upgrade starts a new history. Mainnet has no upgrades,
- * and only the far higher limit of every verifier.
+ * the proofs of all of them (docs/design.md#upgrade-certificates). An upgrade starts a new history.
+ * Mainnet has no upgrades, and only the far higher limit of every verifier.
  *
  * <p>Rotations and departures need no votes, so they may fill only half of the budget. One
  * validator can therefore not keep the governors from removing it.

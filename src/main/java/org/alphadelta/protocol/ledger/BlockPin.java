@@ -17,8 +17,8 @@ import org.alphadelta.protocol.ledger.proof.History;
 
 /**
  * A block that the operator trusts. No history without it is accepted, whoever has signed that
- * history, so keys that left before this block have no power at all (ADR 124). Each check returns
- * empty on success.
+ * history, so keys that left before this block have no power at all
+ * (docs/design.md#following-changes). Each check returns empty on success.
  *
  * @param height the block's height; 0 is the genesis
  * @param history a hash of the genesis and of every validator change up to this block. It fixes the

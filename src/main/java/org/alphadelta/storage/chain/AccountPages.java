@@ -35,10 +35,10 @@ import org.alphadelta.storage.disk.Volumes;
 import org.iq80.leveldb.WriteBatch;
 
 /**
- * The records of a chain's accounts tree (ADR 180). They are appended to {@link PageFiles} and
- * synced before the LevelDB batch that refers to them. A small block is spared that sync: its pages
- * <em>wait</em> in the batch itself, and a later block moves them to a file. Every page is thus as
- * durable as its block, and opening a store has nothing to recover.
+ * The records of a chain's accounts tree (docs/design.md#account-pages). They are appended to
+ * {@link PageFiles} and synced before the LevelDB batch that refers to them. A small block is
+ * spared that sync: its pages <em>wait</em> in the batch itself, and a later block moves them to a
+ * file. Every page is thus as durable as its block, and opening a store has nothing to recover.
  *
  * <p>A file grows only in the opening that created it, and is never cut. So copies and new chains
  * can share any file through a hard link. {@link PageCollector} frees the space of obsolete pages.

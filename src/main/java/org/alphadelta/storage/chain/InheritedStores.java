@@ -28,9 +28,10 @@ import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.StoreDamage;
 
 /**
- * Creates the block stores of chains that begin with the accounts of another chain (ADR 162). The
- * new store gets hard links to the other store's {@link AccountPages}, so no account is read. On
- * another volume, it gets copies of those files. The stores are independent from then on.
+ * Creates the block stores of chains that begin with the accounts of another chain
+ * (docs/design.md#shared-pages). The new store gets hard links to the other store's {@link
+ * AccountPages}, so no account is read. On another volume, it gets copies of those files. The
+ * stores are independent from then on.
  *
  * <p>A store is {@linkplain StoreFiles#isUnfinished marked} until it is durable, and a marked store
  * is built again from the start. All methods block, and can be repeated after a crash.

@@ -20,9 +20,9 @@ import org.alphadelta.storage.chain.StateNodes.Page;
 import org.alphadelta.storage.chain.records.Retention;
 
 /**
- * One collection of garbage in {@link AccountPages}, by mark and sweep (ADR 180). It deletes the
- * files without a live page, and then rewrites the files that are mostly garbage, one at a time. So
- * it needs only a few megabytes of free space.
+ * One collection of garbage in {@link AccountPages}, by mark and sweep
+ * (docs/design.md#account-pages). It deletes the files without a live page, and then rewrites the
+ * files that are mostly garbage, one at a time. So it needs only a few megabytes of free space.
  *
  * <p>A page is written after its children, and each tree is derived from the one before it. So the
  * pages of a tree that are no newer than an earlier root are pages of that earlier tree. Blocks can

@@ -8,16 +8,16 @@
  * <ol>
  *   <li><b>State.</b> {@code LevelState} packs the changed part of the accounts tree into pages.
  *       {@code AccountPages} syncs them to a file, or adds them to the LevelDB batch if they are
- *       few (ADR 180).
+ *       few (docs/design.md#account-pages).
  *   <li><b>Block.</b> {@code BlockWriter} appends the block to the {@code Segments}, and syncs it.
- *       A small block waits in the batch instead ({@code WaitingBlocks}, ADR 183). {@code
- *       CertificateWindow} decides whether its certificate goes with it, or into the batch until it
- *       expires (ADR 178).
+ *       A small block waits in the batch instead ({@code WaitingBlocks},
+ *       docs/design.md#small-blocks). {@code CertificateWindow} decides whether its certificate
+ *       goes with it, or into the batch until it expires (docs/design.md#segments).
  *   <li><b>Commit.</b> {@code CheckedRecords} syncs the batch, which names the new height, the
  *       state roots and the lengths of the files. After a crash before this step, nothing of the
  *       block counts.
  *   <li><b>Index.</b> {@code BlockIndexes} adds the block in memory, and writes sorted runs in the
- *       background. It fills any gap from the blocks (ADR 179).
+ *       background. It fills any gap from the blocks (docs/design.md#indexes).
  *   <li><b>Pruning.</b> Much later, {@code PageCollector} frees the obsolete pages. If the node
  *       prunes, {@code BlockPruning} copies what is kept for ever, and deletes the segment.
  * </ol>

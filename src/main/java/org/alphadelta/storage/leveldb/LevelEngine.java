@@ -14,10 +14,10 @@ import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.Iq80DBFactory;
 
 /**
- * The LevelDB implementation of this process (ADR 177). It depends only on the platform, never on
- * whether the native library can be loaded. A developer can imitate a platform without that library
- * by setting the system property {@code adn.leveldb.native} to {@code off}. A process never uses
- * both engines, because they ignore each other's locks.
+ * The LevelDB implementation of this process (docs/design.md#leveldb-engine). It depends only on
+ * the platform, never on whether the native library can be loaded. A developer can imitate a
+ * platform without that library by setting the system property {@code adn.leveldb.native} to {@code
+ * off}. A process never uses both engines, because they ignore each other's locks.
  */
 public enum LevelEngine {
   NATIVE,

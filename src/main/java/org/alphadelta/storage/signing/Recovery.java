@@ -7,7 +7,8 @@ import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.protocol.consensus.message.Position;
 
 /**
- * What a recovery has found out about the signatures that a validator has forgotten (ADR 131).
+ * What a recovery has found out about the signatures that a validator has forgotten
+ * (docs/design.md#recovery).
  *
  * @param watermarks the chains that the recovery covers; at least one. {@link
  *     Position#SIGNING_DISABLED} disables signing on a chain.

@@ -22,8 +22,8 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 
 /**
- * Says on which chains the owner of a signing state knows all that a validator has signed (ADR
- * 131). Without any lines, it knows nothing. The lines are:
+ * Says on which chains the owner of a signing state knows all that a validator has signed
+ * (docs/design.md#recovery). Without any lines, it knows nothing. The lines are:
  *
  * <ul>
  *   <li>{@code validator ID} comes first. The lines count for no other validator.

@@ -45,7 +45,10 @@ import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.protocol.ledger.tree.StateTree;
 import org.junit.jupiter.api.Test;
 
-/** Tests the rules of ADR 112: the genesis, block 1, and the two proofs of an inherited root. */
+/**
+ * Tests the rules of docs/design.md#inherited-accounts: the genesis, block 1, and the two proofs of
+ * an inherited root.
+ */
 class InheritanceTest {
   private static final String OK = "ok";
   private static final Committee FOUNDERS = PAIR.committee();

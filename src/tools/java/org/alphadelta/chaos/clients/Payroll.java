@@ -36,10 +36,11 @@ import org.alphadelta.node.api.json.RequestApi.TransferRequestJson;
  * Orders exact transactions, which name all their fields, on the admin ports of a validator. {@link
  * Payouts} gives the idempotent orders.
  *
- * <p>It relies on a lone node's promise to pay what it has answered with status 202 (ADR 169), and
- * records that answer as exit code 0, so that {@code paid-once} judges it. The promise ends with
- * the validator's chains, fees and stored data. The orders therefore go on only through the
- * operations that change none of these, which are {@code wait} and {@code fail-over}.
+ * <p>It relies on a lone node's promise to pay what it has answered with status 202
+ * (docs/design.md#outbox), and records that answer as exit code 0, so that {@code paid-once} judges
+ * it. The promise ends with the validator's chains, fees and stored data. The orders therefore go
+ * on only through the operations that change none of these, which are {@code wait} and {@code
+ * fail-over}.
  */
 public final class Payroll implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofMillis(700);

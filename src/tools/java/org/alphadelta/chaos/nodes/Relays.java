@@ -22,7 +22,7 @@ import org.alphadelta.protocol.wire.ListenAddress;
 /**
  * A relay in front of each node. A relay ends TLS with its node's key, and dials that node with the
  * key of the peer that has called. The nodes' own handshake passes unchanged, because it is bound
- * to the node keys and not to the TLS session (ADR 109).
+ * to the node keys and not to the TLS session (docs/design.md#relays).
  *
  * <p>Each node gets a loopback subnet of its own, where the system has more than 127.0.0.1. Limits
  * and bans by address then hit only the node that has earned them.

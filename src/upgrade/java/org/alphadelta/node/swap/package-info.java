@@ -12,9 +12,9 @@
  * <p>If the new genesis inherits its accounts, a target chain opens only when {@code
  * node/root/StateMigrator} has built its store. Alpha takes the accounts after the activation
  * block, and Delta those after its closing block. The store shares the files of the node's own
- * source chain through hard links ({@code docs/adr/0162-shared-account-pages.md}). Otherwise the
- * accounts come from peers with a proof ({@code protocol/genesis/Inheritance}). Block 1 names their
- * root, so validators check it before they prevote.
+ * source chain through hard links ({@code docs/design.md#shared-pages}). Otherwise the accounts
+ * come from peers with a proof ({@code protocol/genesis/Inheritance}). Block 1 names their root, so
+ * validators check it before they prevote.
  *
  * <h2>Other nodes</h2>
  *

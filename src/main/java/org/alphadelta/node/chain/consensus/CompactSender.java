@@ -11,7 +11,10 @@ import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.pool.CompactBlock;
 import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
 
-/** Abbreviates this validator's proposed blocks, in a committee of any size (ADR 184). */
+/**
+ * Abbreviates this validator's proposed blocks, in a committee of any size
+ * (docs/design.md#compact-proposals).
+ */
 public final class CompactSender {
   /**
    * A block is sent whole unless short ids save this many bytes for all receivers together, because

@@ -82,7 +82,8 @@ final class BodyRetention {
 
   /**
    * A remote signer that has not answered may be locked on any block. The log cannot tell, because
-   * it may have lost its end or come from a backup. No lock matters once a block has a quorum of
+   * it may have lost its end or come from a backup. Syncing the lock to the log would slow every
+   * height, and would not help after a restore. No lock matters once a block has a quorum of
    * precommits.
    */
   private static boolean mustKeepAll(HeightState height) {

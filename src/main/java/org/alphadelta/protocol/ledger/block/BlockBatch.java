@@ -13,7 +13,7 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
  * node stores a batch whole or not at all, so its newest block always has a certificate.
  *
  * <p>Every batch fits in one block sync response, and so does each of its ends. A node can
- * therefore serve all that it has fetched. Source: docs/adr/0161-catch-up-by-hash-links.md.
+ * therefore serve all that it has fetched. Source: docs/design.md#block-sync.
  *
  * @param linked the blocks before the last, oldest first
  */

@@ -19,7 +19,7 @@ import org.alphadelta.protocol.ledger.transaction.Payload.TransferPublic;
  *
  * <p>Receipts are entries of the accounts tree and are never deleted. They therefore go wherever
  * that tree goes: into snapshots, and into a new chain that inherits its accounts. Source:
- * docs/adr/0140-nonces-receipts-and-expiry.md.
+ * docs/design.md#receipts.
  *
  * @param transaction the id of the transfer
  * @param chain the chain that executed it, which may be a predecessor of the chain that holds the

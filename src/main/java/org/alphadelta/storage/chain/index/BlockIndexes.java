@@ -38,7 +38,7 @@ import org.iq80.leveldb.WriteBatch;
 /**
  * Finds a store's blocks by hash, by transaction and by account. A lookup gives the right answer or
  * throws {@link IndexUnavailable}. A background thread runs while the indexes need work, so a new
- * block never waits for them. Source: docs/adr/0179-indexes-follow-from-blocks.md.
+ * block never waits for them. Source: docs/design.md#indexes.
  *
  * <p>Pruning moves an id from the {@link DerivedIndex} to the {@link PrunedIds}, and to LevelDB if
  * its block is kept for ever. Lookups go in the same direction, so they cannot miss a moving id.

@@ -30,7 +30,7 @@ import org.iq80.leveldb.WriteBatch;
  * </ul>
  *
  * <p>State tree nodes have no witness, because their parent names them and holds their hash. Any
- * thread may read or write. Source: docs/adr/0095-checked-records.md.
+ * thread may read or write. Source: docs/design.md#checked-records.
  */
 public final class CheckedRecords implements AutoCloseable {
   private static final int CHECKSUM = Integer.BYTES;

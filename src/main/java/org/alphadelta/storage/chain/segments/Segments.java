@@ -37,8 +37,7 @@ import org.alphadelta.storage.disk.StoreDamage;
  * <p>A small block is spared the segment's sync: it is one of the {@link WaitingBlocks} until a
  * later append writes it. The files get the same bytes either way.
  *
- * <p>Any thread may read, one may append, and one may delete. Source:
- * docs/adr/0178-blocks-in-segment-files.md.
+ * <p>Any thread may read, one may append, and one may delete. Source: docs/design.md#segments.
  */
 public final class Segments implements AutoCloseable {
   /** A segment is closed by the append that reaches this many bytes, or its limit of blocks. */

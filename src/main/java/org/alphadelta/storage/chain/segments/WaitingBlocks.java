@@ -15,7 +15,7 @@ import org.iq80.leveldb.WriteBatch;
 
 /**
  * The small blocks between the end of the {@link Segments} and the head. Each is in the LevelDB
- * batch that commits it, so that one sync is enough (ADR 183).
+ * batch that commits it, so that one sync is enough (docs/design.md#small-blocks).
  *
  * <p>The records form a ring, so they need no deletion, and a reader of a running node's files can
  * fetch them together with the head. A record holds the height (8 bytes), the length of the
