@@ -1119,7 +1119,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- picocli is compiled for Java 5, which costs every command time: findings/picocli-is-not-archived.sh. -->
+            <!-- picocli 4.7.7 is compiled for Java 5, so the JVM leaves it out of a class-data archive, and verifies it at every start. -->
             <id>repack-picocli</id>
             <phase>prepare-package</phase>
             <goals>

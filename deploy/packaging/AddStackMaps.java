@@ -14,8 +14,9 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Copies a jar, and turns its class files of Java 5 into those of Java 8 by adding stack maps. The
- * JVM would otherwise load and verify them at every start, in spite of its class-data archive.
+ * Copies a jar, and turns its class files of Java 5 into those of Java 8 by adding stack maps.
+ * picocli 4.7.7 has such files, and Java 25 would otherwise load and verify them at every start, in
+ * spite of its class-data archive.
  *
  * <p>The arguments are the jar and its copy. The jar and ASM must be on the class path.
  */

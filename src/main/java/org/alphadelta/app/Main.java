@@ -42,8 +42,8 @@ public final class Main {
     }
     int code =
         isNode ? runStartCommand(context(shell), NodeWiring.standard(), args) : run(shell, args);
-    // System.exit opens every jar to look for a logger, which takes a tenth of a short command's
-    // time. The last user thread can end the process by returning.
+    // In Java 25, System.exit opens every jar to look for a logger, which takes a tenth of a short
+    // command's time. The last user thread can end the process by returning.
     if (code != ExitCode.DONE || hasOtherUserThreads()) {
       System.exit(code);
     }

@@ -93,7 +93,7 @@ final class Tlc {
   }
 
   private String passed(String output, String end) {
-    // After -continue, TLC's last words and its exit code ignore violated invariants.
+    // After -continue, the last words and the exit code of TLC 2.18 ignore violated invariants.
     assertThat(errors(output))
         .as("errors in %s; spec/README.md says how to run it", config)
         .isEmpty();

@@ -3,7 +3,7 @@ package org.alphadelta.core.crypto;
 import org.xipki.pkcs11.wrapper.Logger;
 
 /**
- * Drops the messages of the PKCS#11 wrapper, which would otherwise go to standard output and break
+ * Drops the messages of ipkcs11wrapper 1.0.9, which would otherwise go to standard output and break
  * a command's JSON. {@link TokenModule} reports the failures, which also arrive as exceptions.
  */
 final class SilentTokenLogger implements Logger {

@@ -48,8 +48,8 @@ final class TokenKey {
    * Finds both halves. Fails with exit code 2 unless the URI names exactly one Ed25519 pair.
    *
    * @param known the public key that the caller expects. If it fits, the token's is not read,
-   *     because the wrapper can spoil that; see {@code
-   *     findings/ipkcs11wrapper-cuts-a-bare-point.sh}.
+   *     because ipkcs11wrapper 1.0.9 can spoil that. After another key, it takes the first bytes of
+   *     a bare key that begins with {@code 04 1e} for a DER header, and cuts them off.
    */
   TokenKey(TokenUri uri, Session session, Optional<PublicKey> known) throws PKCS11Exception {
     this.uri = uri;

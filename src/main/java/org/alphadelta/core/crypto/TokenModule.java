@@ -63,6 +63,8 @@ public final class TokenModule {
    */
   public static synchronized TokenModule load(Path file, Path scratch) {
     StaticLogger.setLogger(new SilentTokenLogger());
+    // ipkcs11wrapper 1.0.9 unpacks its JNI library into java.io.tmpdir, and calls the platform
+    // unsupported if that is mounted noexec. It reads this name only as a system property.
     System.setProperty("PKCS11_TEMP_DIR", scratch.toString());
     try {
       Path real = file.toRealPath();

@@ -56,9 +56,8 @@ final class ConfigFile {
   }
 
   /**
-   * Changes a file's text, and keeps its comments and layout. The library garbles {@code include
-   * file(...)} (findings/config-document-garbles-an-include.sh), so it sees a plain include
-   * instead.
+   * Changes a file's text, and keeps its comments and layout. Typesafe Config 1.4.10 drops the
+   * closing bracket of {@code include file(...)}, so it sees a plain include instead.
    */
   static String edit(String text, UnaryOperator<ConfigDocument> change) {
     List<String> includes = new ArrayList<>();

@@ -55,6 +55,7 @@ public final class KuboClient {
     this.http = BoundedHttp.of(List.of(api), TIMEOUT, environment);
   }
 
+  /** Kubo 0.40.1 refuses a scheme in lower case, although its configuration spells it so. */
   private static String authorization(String secret) {
     String basic = secret.replaceFirst("^basic:", "");
     String header =

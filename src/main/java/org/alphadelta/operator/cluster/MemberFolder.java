@@ -21,6 +21,7 @@ public record MemberFolder(Path root) {
   private static final int MAX_SETTINGS_BYTES = 64 * 1024;
   private static final int TOKEN_BYTES = 16;
 
+  /** etcd 3.4.23 serves its JSON API by default only if it is started without a settings file. */
   private static final String SETTINGS =
       """
       # One member of the etcd in which a validator's signers share their state.

@@ -29,7 +29,7 @@ final class Compaction {
     }
   }
 
-  /** The Java engine does not implement {@link DB#compactRange}, only its step for one level. */
+  /** iq80 0.12 does not implement {@link DB#compactRange}, only its step for one level. */
   private static void compactLevelByLevel(DbImpl db, Path directory, byte[] first, byte[] last) {
     db.flushMemTable();
     // The tables of level 0 overlap. Moving only some of them down could bring old values back.

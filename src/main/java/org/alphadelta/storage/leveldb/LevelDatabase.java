@@ -92,8 +92,8 @@ public final class LevelDatabase implements AutoCloseable {
 
   /**
    * Runs lookups that must see the database between two writes, and returns their result. LevelDB's
-   * read snapshots cannot do this, because the Java engine loses their keys when it compacts. For
-   * the same reason, even a single lookup that overlaps a write can miss its key.
+   * read snapshots cannot do this, because iq80 0.12 loses their keys when it compacts. For the
+   * same reason, even a single lookup that overlaps a write can miss its key.
    *
    * <p>The lookups first run without a lock. If a write overlapped them, they run again while
    * writes wait. Values are returned unverified.

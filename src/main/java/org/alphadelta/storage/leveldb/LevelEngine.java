@@ -89,7 +89,7 @@ public enum LevelEngine {
   public void load() {
     switch (this) {
       case NATIVE -> NativeLibrary.load();
-      // It would map its log a megabyte at a time, and sync only the newest mapping.
+      // iq80 0.12 would map its log a megabyte at a time, and sync only the newest mapping.
       case JAVA -> System.setProperty("leveldb.mmap", "false");
     }
   }

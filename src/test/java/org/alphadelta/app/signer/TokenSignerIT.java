@@ -130,7 +130,7 @@ class TokenSignerIT {
         .contains(Actors.v(2).hex());
   }
 
-  /** See {@code findings/nss-rejects-the-eddsa-buffer-that-it-asks-for.sh}. */
+  /** NSS 3.118 asks for a buffer of 144 bytes for an EdDSA signature, and then rejects it. */
   @Test
   void findsAKeyInNssButRefusesItBecauseItCannotSign() throws Exception {
     run("init", "--network", "devnet", "--key", host.nss())

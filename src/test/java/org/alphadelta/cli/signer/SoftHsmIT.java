@@ -45,7 +45,7 @@ class SoftHsmIT {
         .contains(Actors.v(1).hex());
   }
 
-  /** See {@code findings/ipkcs11wrapper-cuts-a-bare-point.sh}. */
+  /** ipkcs11wrapper 1.0.9 cuts the first two bytes off such a key. */
   @Test
   void aBarePublicKeyThatLooksLikeAHeaderIsLoadedAfterAnotherKey() throws Exception {
     KeyPair key = KeyPair.ofSeed(Bytes.of(ByteBuffer.allocate(32).putInt(28, 11_538).array()));

@@ -80,7 +80,11 @@ public record Breakpoint(long millis, Function<Diagnosis, Object> ending) implem
     process.pause(true);
   }
 
-  /** Threads with the same stack, such as those of an idle pool, are listed together. */
+  /**
+   * Threads with the same stack, such as those of an idle pool, are listed together. Call this only
+   * when a run ends. In Java 25, taking the stack of a virtual thread that waits for its turn
+   * submits it again, which changes the course of the simulation.
+   */
   private static String formatStacks(SimulatedProcess process) {
     Map<String, String> namesByStack = new LinkedHashMap<>();
     for (Thread thread : process.threads()) {

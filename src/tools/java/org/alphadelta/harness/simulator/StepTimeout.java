@@ -52,7 +52,7 @@ public final class StepTimeout {
 
   private boolean isComputing() {
     ThreadInfo info = threads.getThreadInfo(thread.threadId());
-    // The state in ThreadInfo is WAITING for as long as the thread carries a virtual one.
+    // In Java 25, ThreadInfo says WAITING for as long as the thread carries a virtual one.
     return info != null && !info.isInNative() && thread.getState() == Thread.State.RUNNABLE;
   }
 }

@@ -39,7 +39,8 @@ final class Alternatives {
   ObjectNode oneOf(List<Variant> variants) {
     used.addAll(variants);
     ObjectNode schema = JsonNodeFactory.instance.objectNode();
-    // Not in the variants: a Rust client removes the tag before it reads them (see findings/).
+    // Not in the variants: a Rust client of openapi-generator 7.27.0 removes the tag before it
+    // reads them, and would then miss a required field.
     schema.putArray("required").add(TAG);
     ObjectNode mapping =
         schema.putObject("discriminator").put("propertyName", TAG).putObject("mapping");
