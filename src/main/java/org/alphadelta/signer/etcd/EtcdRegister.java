@@ -124,7 +124,7 @@ public final class EtcdRegister implements Register {
                 .putObject("requestPut")
                 .put("key", name.getBytes(UTF_8))
                 .put("value", content.toArray()));
-    // Without this read, a member would answer mere comparisons from its own, possibly old, copy.
+    // Without this read, etcd 3.4.23 answers mere comparisons from a possibly old copy.
     addRead(transaction.putArray("failure"), prefix);
     Answer answer = call(transaction, admission);
     return answer.hasSucceeded() ? Optional.empty() : Optional.of(answer.values());

@@ -1,5 +1,5 @@
 /**
- * The client of etcd, in which several signers share their state (ADR 188). A signer sees etcd only
+ * The client of etcd, in which several signers share their state (docs/design.md#shared-state). A signer sees etcd only
  * as a {@link org.alphadelta.signer.etcd.Register}: it reads, and it compares and writes. It uses
  * no lease, lock or watch.
  */
