@@ -16,8 +16,9 @@ import subprocess
 import tempfile
 import time
 import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, Iterator
+from typing import Any
 
 ROOT = Path(__file__).resolve().parent.parent
 NODES = range(4)
@@ -49,7 +50,7 @@ def measure(checkout: Path, case: str, folder: Path) -> float:
     source, target = CASES[case]
 
     def adn(command: str) -> Any:
-        done = subprocess.run([checkout / "adn", *command.split(), "-o", "json"], cwd=folder, capture_output=True, text=True)
+        done = subprocess.run([checkout / "adn", *command.split(), "-o", "json"], cwd=folder, capture_output=True, text=True, check=False)
         assert done.returncode == 0, f"adn {command}: {done.stderr}"
         return json.loads(done.stdout)
 

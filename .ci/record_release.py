@@ -25,7 +25,9 @@ import tempfile
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 CHAINS = ("alpha", "delta")
 PATIENCE_SECONDS = 60
@@ -37,12 +39,12 @@ TIMING = (
 )
 
 
-def free_port():
+def free_port() -> int:
     with socket.create_server(("127.0.0.1", 0)) as server:
-        return server.getsockname()[1]
+        return int(server.getsockname()[1])
 
 
-def wait_for(what, condition, pause_seconds=0.1):
+def wait_for(what: str, condition: Callable[[], object], pause_seconds: float = 0.1) -> None:
     deadline = time.monotonic() + PATIENCE_SECONDS
     while not condition():
         if time.monotonic() > deadline:
@@ -51,30 +53,30 @@ def wait_for(what, condition, pause_seconds=0.1):
 
 
 class Release:
-    def __init__(self, launcher, directory):
+    def __init__(self, launcher: Path, directory: Path) -> None:
         self.launcher = launcher
         self.directory = directory
         self.rest = ""
 
-    def attempt(self, line):
+    def attempt(self, line: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
-            [self.launcher, *line.split()], cwd=self.directory, stdin=subprocess.DEVNULL, capture_output=True, text=True
+            [self.launcher, *line.split()], cwd=self.directory, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False
         )
 
-    def run(self, line):
+    def run(self, line: str) -> str:
         done = self.attempt(line)
         if done.returncode != 0:
             raise RuntimeError(f"{line}: {done.stderr}")
         return done.stdout
 
-    def json(self, line):
+    def json(self, line: str) -> Any:
         return json.loads(self.run(line + " -o json"))
 
-    def offers(self, command, option):
+    def offers(self, command: str, option: str) -> bool:
         return option in self.attempt(command + " --help").stdout
 
     @contextlib.contextmanager
-    def process(self, line, log):
+    def process(self, line: str, log: str) -> Iterator[subprocess.Popen[bytes]]:
         with open(self.directory / log, "w") as out:
             process = subprocess.Popen([self.launcher, *line.split()], cwd=self.directory, stdout=out, stderr=out)
         try:
@@ -84,28 +86,28 @@ class Release:
             process.wait()
 
     @contextlib.contextmanager
-    def node(self, home):
+    def node(self, home: str) -> Iterator[subprocess.Popen[bytes]]:
         with self.process(f"start --home {home}", "node.log") as process:
-            find_port = lambda: re.search(r"rest (http://127\.0\.0\.1:\d+)", (self.directory / "node.log").read_text())
+            find_port: Callable[[], list[str]] = lambda: re.findall(r"rest (http://127\.0\.0\.1:\d+)", (self.directory / "node.log").read_text())
             wait_for("the node's port", find_port)
-            self.rest = find_port()[1]
+            self.rest = find_port()[0]
             wait_for("the node's chains", lambda: self.get("/devnet/delta/height/latest"))
             yield process
 
-    def get(self, path):
+    def get(self, path: str) -> Any:
         try:
             with urllib.request.urlopen(self.rest + path) as answer:
                 return json.load(answer)
         except urllib.error.HTTPError:
             return None
 
-    def height(self, chain, generation):
+    def height(self, chain: str, generation: int) -> int:
         return int((self.get(f"/devnet/{chain}/height/latest?generation={generation}") or {"height": 0})["height"])
 
 
-def found(adn):
+def found(adn: Release) -> tuple[str, str]:
     """Returns the addresses of the validator and of a payee."""
-    create_home = lambda home: adn.json(
+    create_home: Callable[[str], str] = lambda home: adn.json(
         f"init --home {home} --network devnet --p2p-host 127.0.0.1 --p2p-port 0 --rest-port 0 --admin-port 0"
     )["validator"]["address"]
     validator, payee = create_home("home"), create_home("payee")
@@ -116,7 +118,7 @@ def found(adn):
     return validator, payee
 
 
-def pay(adn, payee, amount):
+def pay(adn: Release, payee: str, amount: int) -> None:
     for chain in CHAINS:
         adn.run(
             f"tx transfer --home home --chain {chain} --to {payee} --amount {amount} --memo rent"
@@ -124,10 +126,10 @@ def pay(adn, payee, amount):
         )
 
 
-def drive(adn, validator, generation, height):
+def drive(adn: Release, validator: str, generation: int, height: int) -> None:
     """Sends transfers until Alpha has this height."""
 
-    def has_arrived():
+    def has_arrived() -> bool:
         if adn.height("alpha", generation) >= height:
             return True
         adn.attempt(f"tx transfer --home home --chain alpha --to {validator} --amount 1 --wait --timeout 5s")
@@ -136,7 +138,7 @@ def drive(adn, validator, generation, height):
     wait_for(f"Alpha block {height}", has_arrived)
 
 
-def upgrade(adn, validator):
+def upgrade(adn: Release, validator: str) -> None:
     activation = adn.height("alpha", 0) + 13
     terms = f"--params g1 --home home --activation-height {activation}"
     if adn.offers("upgrade propose", "--activation-height"):
@@ -153,7 +155,7 @@ def upgrade(adn, validator):
     wait_for("the new Delta", lambda: adn.height("delta", 1))
 
 
-def create_tokens(adn):
+def create_tokens(adn: Release) -> dict[str, str]:
     """Returns a token that may only read and one that may pay, if the release has named tokens."""
     if adn.offers("token create", "--scope"):
         options = {"reader": "--scope read", "payer": "--scope pay"}
@@ -162,7 +164,7 @@ def create_tokens(adn):
     return {name: adn.json(f"token create {name} {option} --home home")["token"] for name, option in options.items()}
 
 
-def read_answers(adn, payee):
+def read_answers(adn: Release, payee: str) -> dict[str, Any]:
     """Returns the answers that later blocks do not change."""
     answers = {}
     for generation in (0, 1):
@@ -176,17 +178,17 @@ def read_answers(adn, payee):
     return answers
 
 
-def record_signer(adn, payee):
+def record_signer(adn: Release, payee: str) -> dict[str, int]:
     """Leaves a signer that has signed blocks, and has one request. Returns the heights of those blocks."""
     shutil.copytree(adn.directory / "home", adn.directory / "keyless", ignore=shutil.ignore_patterns("claim*"))
     created = adn.json("signer init --home signer --network devnet --from keyless --yes")
     port = free_port()
     with open(adn.directory / "keyless/config/adn.conf", "a") as config:
         config.write(f'\nadn.signer {{ link-key = "{created["link_key"]}", host = "127.0.0.1", port = {port} }}\n')
-    node_key = re.search(r"[0-9a-f]{64}", (adn.directory / "keyless/keys/node.key").read_text())[0]
+    node_key = re.findall(r"[0-9a-f]{64}", (adn.directory / "keyless/keys/node.key").read_text())[0]
     transfer = f"tx transfer --home keyless --chain alpha --to {payee} --wait --timeout 3s --amount"
     with adn.process(f"signer serve --home signer --node {node_key}@127.0.0.1:{port}", "signer.log"), adn.node("keyless"):
-        list_requests = lambda: [path.name for path in adn.directory.glob("signer/requests/*")] or re.findall(
+        list_requests: Callable[[], list[str]] = lambda: [path.name for path in adn.directory.glob("signer/requests/*")] or re.findall(
             r"[0-9a-f]{64}", adn.run("signer approvals --home signer -o json")
         )
         wait_for("a request", lambda: adn.attempt(f"{transfer} 1") and list_requests())
@@ -196,7 +198,7 @@ def record_signer(adn, payee):
         return {chain: adn.height(chain, 1) for chain in CHAINS}
 
 
-def record(adn):
+def record(adn: Release) -> None:
     validator, payee = found(adn)
     with adn.node("home"):
         drive(adn, validator, 0, 4)
@@ -214,19 +216,20 @@ def record(adn):
     (adn.directory / "facts.json").write_text(json.dumps(facts))
 
 
-def interrupt(adn, fixture):
+def interrupt(adn: Release, fixture: Path) -> None:
     """Kills a start once it has written blocks of its second store."""
     unpack(fixture.read_text(), adn.directory)
     with adn.process("start --home home", "node.log") as node:
-        segments = lambda: {path.parent for path in adn.directory.glob("home/chains/*/*/blocks/segments/*.blocks")}
+        segments: Callable[[], set[Path]] = lambda: {path.parent for path in adn.directory.glob("home/chains/*/*/blocks/segments/*.blocks")}
         wait_for("the conversion", lambda: len(segments()) >= 2, pause_seconds=0)
         node.kill()
     shutil.rmtree(adn.directory / "backup")
     shutil.rmtree(adn.directory / "signer")
 
 
-def pack(directory):
-    paragraphs, first_with = [], {}
+def pack(directory: Path) -> str:
+    paragraphs = []
+    first_with: dict[bytes, str] = {}
     for top in ("home", "backup", "signer", "export.jsonl", "checkpoint", "facts.json"):
         for path in [directory / top, *sorted((directory / top).glob("**/*"))]:
             name = str(path.relative_to(directory))
@@ -239,7 +242,7 @@ def pack(directory):
     return "\n\n".join(paragraphs) + "\n"
 
 
-def unpack(text, directory):
+def unpack(text: str, directory: Path) -> None:
     for paragraph in text.strip().split("\n\n"):
         name, body = paragraph.split("\n", 1)
         path = directory / name
@@ -249,7 +252,7 @@ def unpack(text, directory):
         path.write_bytes((directory / body[1:]).read_bytes() if is_copy else gzip.decompress(base64.b64decode(body)))
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("adn", type=Path)
     parser.add_argument("out", type=Path)

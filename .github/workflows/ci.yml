@@ -36,6 +36,9 @@ jobs:
       - uses: stCarolas/setup-maven@v5
         with:
           maven-version: 3.10.3
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - if: github.event_name != 'workflow_dispatch'
         run: .ci/run

@@ -5,7 +5,10 @@ import * as format from '../format.js';
 import { account, card, facts, heading, href, id, named, rationale } from '../ui.js';
 import { pairName, selectPair, whole } from './chain/chains.js';
 
-/** Opens the page. */
+/**
+ * Opens the page.
+ * @param {{params: string[], query: Record<string, string>, live: (topics: string[], load: () => Promise<unknown>) => void}} view
+ */
 export default function open(view) {
   view.live(['status'], async () => {
     const { change } = await get(route`/v1/validators/changes/${view.params[0]}`, view.query);

@@ -15,7 +15,8 @@ import org.alphadelta.storage.chain.MempoolFile;
 /**
  * The durable record of the transactions that the validator has signed on one chain. A transaction
  * is stored here before any client or peer learns of it, and the next start continues from these
- * records. So it neither forgets a payment, nor uses its sequence number again (docs/design.md#outbox).
+ * records. So it neither forgets a payment, nor uses its sequence number again
+ * (docs/design.md#outbox).
  *
  * <p>A record ends when a block holds its transaction, or when the mempool drops it. The drop stays
  * in the file, so that the next run can report it too.
