@@ -23,7 +23,7 @@ class BuildChoiceIT {
     Path checkout = Path.of(System.getProperty("adn.basedir", "."));
     Files.copy(checkout.resolve("deploy/packaging/adn"), directory.resolve("adn"));
     Files.createSymbolicLink(directory.resolve("conf"), checkout.resolve("conf").toRealPath());
-    write("runtime/release", "JAVA_VERSION=\"21\"");
+    write("runtime/release", "JAVA_VERSION=\"25\"");
     write("runtime/bin/java", "#!/bin/sh\necho \"$*\"").toFile().setExecutable(true);
     for (String jar :
         List.of("mainnet/adn", "network-upgrades/adn", "network-upgrades/adn-tools")) {

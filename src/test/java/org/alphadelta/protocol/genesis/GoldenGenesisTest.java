@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Isolated("sets locale and time zone of the process")
 class GoldenGenesisTest {
-  private static final int OLDEST_JDK = 21;
+  private static final int OLDEST_JDK = 25;
 
   private final Locale locale = Locale.getDefault();
   private final TimeZone zone = TimeZone.getDefault();
