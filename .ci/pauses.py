@@ -59,7 +59,7 @@ def measure(checkout: Path, case: str, folder: Path) -> float:
         peers = " ".join(f"--peer 127.0.0.1:{PEER_PORT + other}" for other in NODES if other != n)
         ports = f"--set adn.p2p.port={PEER_PORT + n} --set adn.rest.port={REST_PORT + n} --set adn.admin.port=0"
         governors += " --governor " + adn(f"init --home v{n} --network {source} --p2p-host 127.0.0.1 {peers} {ports}")["validator"]["address"]
-    adn(f"genesis create --network {source} --generation 0 --out g --voting-period 20blocks --notice 4blocks --freeze 2blocks --yes{governors}")
+    adn(f"genesis create --network {source} --generation 0 --out g --voting-period 20blocks --notice 6blocks --freeze 2blocks --yes{governors}")
     for n in NODES:
         adn(f"genesis import g/genesis.pair --pins g/pins.json --home v{n}")
     with contextlib.ExitStack() as running:
@@ -68,10 +68,10 @@ def measure(checkout: Path, case: str, folder: Path) -> float:
             environment = os.environ | {"ADN_ARCHIVE": "no" if n else "24140 0"}
             node = running.enter_context(subprocess.Popen([checkout / "deploy/adn-run", f"v{n}"], cwd=folder, env=environment, stderr=log, stdout=log))
             running.callback(node.terminate)
-        next(now for now in polls() if all(height(n, source, "alpha") > 1 for n in NODES))
+        next(now for now in polls() if all(height(n, source, "alpha") > 10 for n in NODES))
         by_key = sorted(NODES, key=lambda n: get(n, "/v1/node/status")["validator"]["key"])
         voters = [n for n in NODES if case == "handover" or n != by_key[1]]
-        proposal = adn(f"upgrade propose --home v0 --network {target} --inherit-accounts --activate-in 27blocks --wait --yes")["proposal_id"]
+        proposal = adn(f"upgrade propose --home v0 --network {target} --inherit-accounts --activate-in 30blocks --wait --yes")["proposal_id"]
         for n in voters:
             adn(f"proposal vote {proposal} yes --force --wait --yes --home v{n}")
         last, since = 0, 0.0

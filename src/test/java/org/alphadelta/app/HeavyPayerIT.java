@@ -162,6 +162,7 @@ class HeavyPayerIT {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("full")
   void aBusyPayerRecoversFromARollingRestart(boolean hasSentries) throws IOException {
     start(1, 5_000, hasSentries);
     KeyPair payer = accounts.getFirst();
