@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.ArrayNode;
@@ -63,18 +64,19 @@ final class TrainingEtcd implements AutoCloseable {
           for (body.setLength(0); body.length() < length; ) {
             body.append((char) in.read());
           }
+          length = 0; // A request for the metrics has no body.
           String answer = answer(JSON.readTree(body.toString())).toString();
           String whole = "HTTP/1.1 200 OK\r\n" + LENGTH + answer.length() + "\r\n\r\n" + answer;
           socket.getOutputStream().write(whole.getBytes(UTF_8));
         }
       }
-    } catch (IOException lost) {
+    } catch (IOException | JacksonException lost) {
       // The node has stopped.
     }
   }
 
   /** One form of answer serves for a transaction, the status and the list of members. */
-  private synchronized ObjectNode answer(JsonNode request) throws IOException {
+  private synchronized ObjectNode answer(JsonNode request) {
     ObjectNode answer = JSON.createObjectNode().put("leader", ID);
     answer.putObject("header").put("cluster_id", ID).put("member_id", ID).put("raft_term", ID);
     ObjectNode member = answer.putArray("members").addObject().put("ID", ID).put("name", "e1");
@@ -94,7 +96,7 @@ final class TrainingEtcd implements AutoCloseable {
     return answer;
   }
 
-  private void apply(JsonNode operation, ObjectNode response) throws IOException {
+  private void apply(JsonNode operation, ObjectNode response) {
     if (operation.has("requestPut")) {
       JsonNode put = operation.get("requestPut");
       values.put(readKey(put, "key"), put.path("value").asString(""));
@@ -108,7 +110,7 @@ final class TrainingEtcd implements AutoCloseable {
             (key, value) -> found.addObject().put("key", key.getBytes(UTF_8)).put("value", value));
   }
 
-  private static String readKey(JsonNode parent, String field) throws IOException {
+  private static String readKey(JsonNode parent, String field) {
     return new String(parent.required(field).binaryValue(), UTF_8);
   }
 

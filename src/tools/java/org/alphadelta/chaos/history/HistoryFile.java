@@ -135,7 +135,7 @@ public final class HistoryFile {
     }
   }
 
-  private static String digest(ObjectNode fields) throws IOException {
+  private static String digest(ObjectNode fields) {
     Bytes text = Bytes.utf8(SORTED.writeValueAsString(fields));
     return Sha256.plain(text).bytes().slice(0, DIGEST_BYTES).hex();
   }
