@@ -6,8 +6,8 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
-import org.alphadelta.node.chain.blocksync.ServingLimit;
 import org.alphadelta.node.chain.monitor.MemberHeights;
+import org.alphadelta.node.runtime.ServingLimit;
 import org.alphadelta.protocol.consensus.round.Timeouts;
 import org.alphadelta.storage.chain.records.Retention;
 

@@ -33,7 +33,6 @@ import org.alphadelta.core.chain.RulesVersion;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.ValidatorKeys;
 import org.alphadelta.node.chain.ChainSettings;
-import org.alphadelta.node.chain.blocksync.ServingLimit;
 import org.alphadelta.node.chain.mempool.OpenRelays;
 import org.alphadelta.node.chain.monitor.MemberHeights;
 import org.alphadelta.node.chain.pair.ChainPair;

@@ -20,6 +20,7 @@ import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.runtime.LocalMessage;
 import org.alphadelta.node.runtime.PeerWork;
 import org.alphadelta.node.runtime.ProcessorDemand;
+import org.alphadelta.node.runtime.ServingLimit;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.wire.Cost;

@@ -23,6 +23,7 @@ import org.alphadelta.node.runtime.ActorSystemTest;
 import org.alphadelta.node.runtime.FakePeer;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.node.runtime.ProcessorDemand;
+import org.alphadelta.node.runtime.ServingLimit;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.CommittedBlock;

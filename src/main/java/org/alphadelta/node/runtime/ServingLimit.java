@@ -1,13 +1,12 @@
-package org.alphadelta.node.chain.blocksync;
+package org.alphadelta.node.runtime;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The bytes of blocks that all of a node's {@link BlockServer}s together may send to untrusted
- * peers. It turns bytes into time, which each server's queue then shares fairly among subnets.
- * Thread-safe.
+ * The bytes of blocks that all of a node's block servers together may send to untrusted peers. It
+ * turns bytes into time, which each server's queue then shares fairly among subnets. Thread-safe.
  */
 public final class ServingLimit {
   private final long bytesPerSecond;
@@ -20,7 +19,7 @@ public final class ServingLimit {
   }
 
   /** Returns the time that a response costs. The servers that are in debt divide the rate. */
-  synchronized long chargeNanos(Object server, long bytes, long nowNanos) {
+  public synchronized long chargeNanos(Object server, long bytes, long nowNanos) {
     paidAtNanos.values().removeIf(paidAt -> paidAt <= nowNanos);
     paidAtNanos.putIfAbsent(server, nowNanos);
     long cost = TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond * paidAtNanos.size();
