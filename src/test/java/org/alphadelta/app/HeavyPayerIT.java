@@ -46,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Many transfers through an observer, on a chain of four validators with the default timing. */
 @Simulated
 @NotInMainnetBuild
+@Tag("full")
 class HeavyPayerIT {
   private static final Optional<String> LOCAL = Optional.empty();
   private static final Duration BLOCK = Duration.ofSeconds(2);
@@ -162,7 +163,6 @@ class HeavyPayerIT {
    */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("full")
   void aBusyPayerRecoversFromARollingRestart(boolean hasSentries) throws IOException {
     start(1, 5_000, hasSentries);
     KeyPair payer = accounts.getFirst();
@@ -195,7 +195,6 @@ class HeavyPayerIT {
   /** Behind its sentry, a validator that returns no credit also stalls the link to that sentry. */
   @ParameterizedTest
   @CsvSource({"false, true", "true, false"})
-  @Tag("full")
   void aBurstIsPaidInFullAlthoughAValidatorSwallowsIt(boolean hasSentries, boolean returnsCredit)
       throws IOException {
     start(40, 250, hasSentries);
@@ -210,7 +209,6 @@ class HeavyPayerIT {
   }
 
   @Test
-  @Tag("full")
   @Timeout(1_200)
   void aBurstOfThreeTimesTheDefaultQuotaIsPaidInFull() throws IOException {
     start(400, 5_000, false);
@@ -219,7 +217,6 @@ class HeavyPayerIT {
 
   /** Each burst is several times a link's credit, and both share the connections. */
   @Test
-  @Tag("full")
   void burstsWithTheLongestMemoOnBothChainsArePaidInFull() throws IOException {
     start(2, 1_000, true);
     await("Delta at the observer", () -> observer.height(ChainKind.DELTA) > 1);
@@ -277,7 +274,6 @@ class HeavyPayerIT {
 
   /** Each hostile queue begins with a transfer that is valid for as few blocks as a node allows. */
   @Test
-  @Tag("full")
   void aFloodFromOneSubnetNeitherShutsOutNorDelaysAnother() throws IOException {
     start(61, 400, false);
     KeyPair honest = accounts.getLast();

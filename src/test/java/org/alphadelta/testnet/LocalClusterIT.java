@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The steps of docs/tutorials/cluster.md, on a chain that needs the cluster's votes. */
+@Tag("full")
 class LocalClusterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -54,7 +55,6 @@ class LocalClusterIT {
   }
 
   @Test
-  @Tag("full")
   void aLostHostIsNamed() throws IOException {
     assumeTrue(EtcdCluster.isInstalled(), "etcd or etcdctl is missing");
     MissionDirectory run = MissionDirectory.local(base);

@@ -28,6 +28,7 @@ import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Terminal;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.SimulatedProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A payer goes on sending idempotent orders while its network is upgraded. */
 @NotInMainnetBuild
 @Simulated
+@Tag("full")
 class UpgradeOrdersIT {
   private static final ChainTiming TIMING = new ChainTiming(1_000, 20);
 
