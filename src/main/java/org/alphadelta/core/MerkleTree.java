@@ -116,6 +116,22 @@ public final class MerkleTree {
     return siblings.hasNext() ? Optional.empty() : Optional.of(root);
   }
 
+  /**
+   * Returns the other leaves whose audit paths prove a leaf's index, if the tree's size is only
+   * claimed. A path shows its turns, but not how many leaves it passes where it turns right along
+   * the tree's right edge. Each such subtree is perfect, so the path of its first leaf shows its
+   * size.
+   */
+  public static List<Integer> witnessesOfIndex(int index, int size) {
+    List<Integer> witnesses = new ArrayList<>();
+    int first = 0;
+    while (size - first > 1 && index >= first + Integer.highestOneBit(size - first - 1)) {
+      witnesses.add(first);
+      first += Integer.highestOneBit(size - first - 1);
+    }
+    return witnesses;
+  }
+
   public static Hash nodeHash(Hash left, Hash right) {
     return Sha256.plain(NODE, left.bytes(), right.bytes());
   }

@@ -3,9 +3,13 @@ package org.alphadelta.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -57,6 +61,39 @@ class MerkleTreeTest {
       assertThat(tree.root()).isEqualTo(MerkleTree.root(leaves(size)));
       tree.add(leaves(size + 1).get(size));
     }
+  }
+
+  /** The liar may claim any size, and show the true path of any leaf as a witness. */
+  @Test
+  void theWitnessesOfAnIndexLeaveNoOtherIndexThanTheTrueOne() {
+    int falseWithoutWitnesses = 0;
+    for (int size = 1; size <= 14; size++) {
+      List<Hash> leaves =
+          IntStream.range(0, size).mapToObj(i -> MerkleTree.leafHash(Bytes.of((byte) i))).toList();
+      Optional<Hash> root = Optional.of(MerkleTree.root(leaves));
+      IntFunction<List<Hash>> paths = MerkleTree.auditPaths(leaves);
+      for (int claimed = 1; claimed <= 34; claimed++) {
+        int[] leafAt = new int[claimed];
+        Arrays.fill(leafAt, -1);
+        for (int index = 0; index < claimed; index++) {
+          for (int leaf = 0; leaf < size; leaf++) {
+            if (MerkleTree.rootOfPath(leaves.get(leaf), index, claimed, paths.apply(leaf))
+                .equals(root)) {
+              leafAt[index] = leaf;
+            }
+          }
+          boolean isWitnessed =
+              MerkleTree.witnessesOfIndex(index, claimed).stream().allMatch(at -> leafAt[at] >= 0);
+          if (claimed == size || (leafAt[index] >= 0 && isWitnessed)) {
+            assertThat(isWitnessed).isTrue();
+            assertThat(leafAt[index]).isEqualTo(index);
+          } else if (leafAt[index] >= 0 && leafAt[index] != index) {
+            falseWithoutWitnesses++;
+          }
+        }
+      }
+    }
+    assertThat(falseWithoutWitnesses).isPositive();
   }
 
   private static List<Hash> leaves(int size) {

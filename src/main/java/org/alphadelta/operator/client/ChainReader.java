@@ -93,7 +93,12 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
 
   /** Returns the header that {@code child} names as its parent. Fails like {@link #fetchBlock}. */
   public Header fetchVerifiedParent(Header child) {
-    Header parent = fetchBlock(child.height() - 1).block().header();
+    long height = child.height() - 1;
+    // The proof of the block before it has this header, without the transactions.
+    Header parent =
+        (height > 1 ? findAncestorProof(height - 1, height) : Optional.<AncestorProof>empty())
+            .map(AncestorProof::descendant)
+            .orElseGet(() -> fetchBlock(height).block().header());
     if (!parent.hash().equals(child.previous())) {
       throw falseAnswerError(AncestorProof.notAncestor(parent, BlockId.of(child)));
     }
@@ -104,11 +109,9 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
   void requireAncestor(Header header, BlockId known) {
     BlockId proven = known;
     if (header.height() < known.height()) {
-      String route = "/" + id.kind() + "/block/" + header.height() + "/proof";
-      JsonNode json =
-          node.getIfFound(path(route) + "&under=" + known.height())
+      AncestorProof proof =
+          findAncestorProof(header.height(), known.height())
               .orElseThrow(() -> missingDataError("a proof of block " + header.height()));
-      AncestorProof proof = ProvenEntry.decodeCanonicalField(json, AncestorProof.CODEC, node);
       Optional<Rejection> wrong = proof.check(known);
       if (wrong.isPresent()) {
         throw falseAnswerError(wrong.get());
@@ -118,6 +121,12 @@ public record ChainReader(NodeHttpClient node, ChainId id) {
     if (!proven.equals(BlockId.of(header))) {
       throw falseAnswerError(AncestorProof.notAncestor(header, known));
     }
+  }
+
+  private Optional<AncestorProof> findAncestorProof(long height, long under) {
+    return node.getIfFound(
+            path("/" + id.kind() + "/block/" + height + "/proof") + "&under=" + under)
+        .map(json -> ProvenEntry.decodeCanonicalField(json, AncestorProof.CODEC, node));
   }
 
   /**

@@ -92,8 +92,12 @@ public record ProvenChain(
       throw reader.missingDataError("block " + height);
     }
     CommittedBlock committed = reader.fetchBlock(height);
-    Header header = committed.block().header();
-    Optional<CommitCertificate> certificate = committed.certificate();
+    verifyHeader(committed.block().header(), committed.certificate());
+    return committed;
+  }
+
+  /** Verifies a header of this chain, up to the newest block, as {@link #fetchProvenBlock} does. */
+  public void verifyHeader(Header header, Optional<CommitCertificate> certificate) {
     LightClient.throwIfRejected(
         certificate.isPresent()
             ? head.trust().checkHeader(header, certificate.get(), head.split())
@@ -102,9 +106,8 @@ public record ProvenChain(
     LightClient.throwIfRejected(
         client.checkHistoryAllowingOldBlock(head.committeeHistory(), header), reader.node());
     client
-        .findTrustedBlockAtOrAbove(id(), height)
+        .findTrustedBlockAtOrAbove(id(), header.height())
         .or(() -> head.header().map(BlockId::of).filter(newest -> certificate.isEmpty()))
         .ifPresent(known -> reader.requireAncestor(header, known));
-    return committed;
   }
 }

@@ -40,7 +40,6 @@ import org.alphadelta.operator.wallet.CountedCursor.Totals;
 import org.alphadelta.protocol.genesis.Genesis;
 import org.alphadelta.protocol.governance.Proposal;
 import org.alphadelta.protocol.ledger.AccountIndex;
-import org.alphadelta.protocol.ledger.block.Block;
 import org.alphadelta.protocol.ledger.state.Account;
 import org.alphadelta.protocol.ledger.state.ChainState;
 import org.alphadelta.protocol.ledger.state.Mappings;
@@ -66,8 +65,8 @@ public final class FeedCheck {
 
   private final Map<ChainId, ProvenChain> proven = new HashMap<>();
   private final Set<String> doubts = new TreeSet<>();
-  private final FeeCheck fees = new FeeCheck();
-  private Optional<Block> lastBlock = Optional.empty();
+  private final ProvenTransfers transfers = new ProvenTransfers();
+  private final FeeCheck fees = new FeeCheck(transfers);
 
   private CountedCursor reader;
 
@@ -224,7 +223,7 @@ public final class FeedCheck {
       throw OperatorError.usage(
           "--cursor: no balance can be proven there. Give a cursor that was printed with --pins.");
     }
-    Header last = fetchProvenBlockCached(chain, at.height() - 1).header();
+    Header last = transfers.fetchBlock(chain, at.height() - 1).header();
     reader =
         reader.with(
             chain.id().kind(),
@@ -274,15 +273,12 @@ public final class FeedCheck {
     return chain;
   }
 
-  /**
-   * Reads the whole block, because an audit path does not prove the index that prevents a repeat.
-   */
   private FeedEntryJson verifyAndApplyTransfer(TransferEntryJson entry, ProvenChain chain) {
     Position at = new Position(entry.height(), entry.index());
-    requireGenuineEntry(entry.height() > 0);
-    Block block = fetchProvenBlockCached(chain, entry.height());
-    requireGenuineEntry(entry.index() >= 0 && entry.index() < block.transactions().size());
-    SignedTransaction signed = block.transactions().get(entry.index());
+    Optional<ProvenTransfers.Placed> placed = transfers.prove(entry, chain);
+    requireGenuineEntry(placed.isPresent());
+    Header header = placed.orElseThrow().header();
+    SignedTransaction signed = placed.orElseThrow().transaction();
     requireGenuineEntry(AccountIndex.parties(signed).contains(scope.owner()));
     var transfer = (Payload.TransferPublic) signed.transaction().payload();
     ChainParameters prices = chain.parametersAt(entry.height());
@@ -297,12 +293,12 @@ public final class FeedCheck {
     Function<String, FeedEntryJson> rebuilt =
         cursor ->
             TransferEntryJson.of(
-                cursor, scope.owner(), block, entry.index(), fee, Optional.empty());
+                cursor, scope.owner(), header, signed, entry.index(), fee, Optional.empty());
     requireSame(entry, rebuilt.apply(""));
     requireOrder(!cursorPosition(chain).isBalance() && scope.isUnread(cursorPosition(chain), at));
     if (entry.credit() == 0
         && !newAccount
-        && !fees.tryProveAccountExisted(transfer.recipient(), chain, block, entry.index())) {
+        && !fees.tryProveAccountExisted(transfer.recipient(), chain, header, entry.index())) {
       doubts.add(
           "The fees of old withdrawals are not proven. Deposits as small as their fees for new accounts could be missing.");
     }
@@ -345,11 +341,11 @@ public final class FeedCheck {
       BalanceEntryJson entry, ProvenChain chain, GenesisHeader genesis) {
     Hash root = genesis.stateRoot();
     if (entry.height() != 0) {
-      root = fetchProvenBlockCached(chain, entry.height()).header().stateRoot();
+      root = transfers.fetchBlock(chain, entry.height()).header().stateRoot();
     } else if (genesis.inheritsAccounts()) {
       root =
           ChainState.root(
-              genesis.kind(), fetchProvenBlockCached(chain, 1).header().inherited().orElse(root));
+              genesis.kind(), transfers.fetchBlock(chain, 1).header().inherited().orElse(root));
     }
     StateProof proof = RemoteGenesis.decode(entry.proof().orElse(Bytes.EMPTY), StateProof.CODEC);
     requireGenuineEntry(
@@ -445,15 +441,6 @@ public final class FeedCheck {
         new CountedCursor(
             FeedCursor.pastUpgrade(scope, alpha, target), reader.alpha(), reader.delta());
     return UpgradeEntryJson.of(cursor(), activation, target);
-  }
-
-  private Block fetchProvenBlockCached(ProvenChain chain, long height) {
-    Block block =
-        lastBlock
-            .filter(last -> last.height() == height && last.header().chain().equals(chain.id()))
-            .orElseGet(() -> chain.fetchProvenBlock(height).block());
-    lastBlock = Optional.of(block);
-    return block;
   }
 
   private void requireSame(FeedEntryJson claimed, FeedEntryJson rebuilt) {

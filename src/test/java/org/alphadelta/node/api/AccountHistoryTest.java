@@ -28,13 +28,16 @@ import org.alphadelta.cli.Cli;
 import org.alphadelta.cli.Typed;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.MerkleTree;
 import org.alphadelta.core.chain.Address;
+import org.alphadelta.core.chain.Header;
 import org.alphadelta.node.api.feed.FeedCursor;
 import org.alphadelta.node.api.feed.FeedCursor.Position;
 import org.alphadelta.node.api.feed.FeedCursor.Scope;
 import org.alphadelta.node.api.json.FeedApi.BalanceEntryJson;
 import org.alphadelta.node.api.json.FeedApi.FeedEntryJson;
 import org.alphadelta.node.api.json.FeedApi.FeedJson;
+import org.alphadelta.node.api.json.FeedApi.InclusionProofJson;
 import org.alphadelta.node.api.json.FeedApi.TransferEntryJson;
 import org.alphadelta.node.api.json.FeedApi.UpgradeEntryJson;
 import org.alphadelta.node.api.json.Json;
@@ -361,6 +364,94 @@ class AccountHistoryTest {
     refuses("out-of-order", "", all -> List.of(all.getLast(), all.getLast()));
     refuses("out-of-order", "", all -> List.of(all.get(2), all.get(1)));
     refuses("out-of-order", "", all -> List.of(all.getLast(), all.get(2)));
+  }
+
+  @Test
+  void fetchesTheBlockOfADepositOnlyIfItsProofLacksWitnesses() {
+    node.with(HEIR, FRESH);
+    List<String> withWitnesses = entries(verified("--chain alpha").exitsWith(0));
+    assertThat(node.servedBlocks).isNotEmpty();
+    int before = Collections.frequency(node.servedBlocks, "alpha 1");
+    node.servedBlocks.clear();
+
+    node.lie =
+        page ->
+            Records.with(
+                page,
+                "entries",
+                Json.mapList(page.entries(), AccountHistoryTest::withoutWitnesses));
+
+    assertThat(entries(verified("--chain alpha").exitsWith(0))).isEqualTo(withWitnesses);
+    assertThat(Collections.frequency(node.servedBlocks, "alpha 1")).isGreaterThan(before);
+  }
+
+  private static FeedEntryJson withoutWitnesses(FeedEntryJson entry) {
+    return entry instanceof TransferEntryJson transfer
+        ? Records.with(
+            transfer,
+            "proof",
+            transfer.proof().map(proof -> Records.with(proof, "witnesses", Optional.empty())))
+        : entry;
+  }
+
+  /**
+   * Block 1 has 60 equal deposits. The path of deposit 32 also leads to the root as that of number
+   * 64 among 92, so the node lists it twice, and hides another.
+   */
+  @Test
+  void refusesADepositThatIsRepeatedUnderAFalseIndex() {
+    for (UnaryOperator<FeedEntryJson> form :
+        List.<UnaryOperator<FeedEntryJson>>of(
+            entry -> entry, AccountHistoryTest::withoutWitnesses)) {
+      refuses(
+          "false-entry",
+          "--chain alpha",
+          edited(
+              all -> {
+                TransferEntryJson real = (TransferEntryJson) all.get(33);
+                InclusionProofJson proof =
+                    Records.with(real.proof().orElseThrow(), "transactions", 92);
+                assertThat(
+                        MerkleTree.rootOfPath(
+                            MerkleTree.leafHash(real.transaction().canonical()),
+                            64,
+                            92,
+                            proof.path()))
+                    .contains(FIRST.blocks(ALPHA).getFirst().block().header().transactionRoot());
+                all.add(
+                    61,
+                    form.apply(
+                        Records.with(
+                            Records.with(real, "index", 64), "proof", Optional.of(proof))));
+                all.remove(2);
+              }));
+    }
+  }
+
+  @Test
+  void refusesATransferInABlockThatNobodyHasCertified() {
+    node.lie =
+        page ->
+            Records.with(
+                page,
+                "entries",
+                Json.mapList(
+                    page.entries(),
+                    entry ->
+                        entry instanceof TransferEntryJson transfer && entry.height() == 1
+                            ? redated(transfer)
+                            : entry));
+
+    verified("--chain alpha").exitsWith(3);
+  }
+
+  private static FeedEntryJson redated(TransferEntryJson entry) {
+    InclusionProofJson proof = entry.proof().orElseThrow();
+    Header forged = Records.with(Header.CODEC.decode(proof.header()).orThrow(), "timeMillis", 7L);
+    return Records.with(
+        Records.with(Records.with(entry, "timeMillis", 7L), "block", forged.hash()),
+        "proof",
+        Optional.of(Records.with(proof, "header", forged.canonical())));
   }
 
   @Test

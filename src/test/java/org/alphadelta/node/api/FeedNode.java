@@ -60,6 +60,9 @@ final class FeedNode implements AutoCloseable {
   /** Changes the responses of the feed. */
   volatile UnaryOperator<FeedJson> lie = page -> page;
 
+  /** The chain and the height of each whole block that was asked for. */
+  final List<String> servedBlocks = new CopyOnWriteArrayList<>();
+
   /** Whether further blocks arrive in batches, without the certificates that are not needed. */
   boolean catchesUp;
 
@@ -93,9 +96,16 @@ final class FeedNode implements AutoCloseable {
         call ->
             Answer.ok(
                 lie.apply(Json.read(route.handler().handle(call).body().utf8(), FeedJson.class)));
-    return route.contract().id().equals("listTransfers")
-        ? Records.with(route, "handler", changed)
-        : route;
+    HttpOperation.Handler counted =
+        call -> {
+          servedBlocks.add(call.pathParam("chain") + " " + call.pathParam("block"));
+          return route.handler().handle(call);
+        };
+    return switch (route.contract().id()) {
+      case "listTransfers" -> Records.with(route, "handler", changed);
+      case "getBlock" -> Records.with(route, "handler", counted);
+      default -> route;
+    };
   }
 
   /** Executes all blocks of these generations. */

@@ -78,15 +78,26 @@ public interface FeedApi {
         int index,
         long fee,
         Optional<InclusionProofJson> proof) {
-      SignedTransaction signed = block.transactions().get(index);
+      return of(cursor, owner, block.header(), block.transactions().get(index), index, fee, proof);
+    }
+
+    /** Returns the entry for a transfer in the block with this header. */
+    public static TransferEntryJson of(
+        String cursor,
+        PublicKey owner,
+        Header header,
+        SignedTransaction signed,
+        int index,
+        long fee,
+        Optional<InclusionProofJson> proof) {
       var transfer = (Payload.TransferPublic) signed.transaction().payload();
       return new TransferEntryJson(
           cursor,
-          ChainIdJson.of(block.header().chain()),
-          block.height(),
+          ChainIdJson.of(header.chain()),
+          header.height(),
           index,
-          block.header().timeMillis(),
-          block.hash(),
+          header.timeMillis(),
+          header.hash(),
           transfer.recipient().equals(owner) ? transfer.amount() : 0,
           signed.transaction().sender().equals(owner) ? transfer.amount() + fee : 0,
           fee,
@@ -140,18 +151,21 @@ public interface FeedApi {
   }
 
   /**
-   * Proves that a block holds a transaction. It does not prove the transaction's index.
+   * Proves that a block holds a transaction. Its index is proven only together with the witnesses.
    *
    * @param header the canonical bytes of the block's header
    * @param certificate the canonical bytes of its commit certificate, if this node has one
    * @param transactions the number of transactions in the block
    * @param path the audit path to the header's transaction root (RFC 6962, section 2.1.1)
+   * @param witnesses the transactions at {@link MerkleTree#witnessesOfIndex}. They are left out if
+   *     there are none, or if one is no transfer and so may be large.
    */
   record InclusionProofJson(
       Bytes header,
       @JsonInclude(NON_ABSENT) Optional<Bytes> certificate,
       int transactions,
-      List<Hash> path) {
+      List<Hash> path,
+      @JsonInclude(NON_ABSENT) Optional<List<WitnessJson>> witnesses) {
     /** Hashes a block once, and returns the proof for each index. */
     public static IntFunction<InclusionProofJson> of(CommittedBlock committed) {
       List<Hash> leaves =
@@ -160,8 +174,21 @@ public interface FeedApi {
       IntFunction<List<Hash>> paths = MerkleTree.auditPaths(leaves);
       Bytes header = committed.block().header().canonical();
       Optional<Bytes> certificate = committed.certificate().map(CommitCertificate::canonical);
-      return index ->
-          new InclusionProofJson(header, certificate, leaves.size(), paths.apply(index));
+      List<SignedTransaction> all = committed.block().transactions();
+      return index -> {
+        List<Integer> others = MerkleTree.witnessesOfIndex(index, all.size());
+        Optional<List<WitnessJson>> witnesses =
+            !others.isEmpty() && others.stream().allMatch(at -> all.get(at).isTransfer())
+                ? Optional.of(
+                    Json.mapList(
+                        others, at -> new WitnessJson(all.get(at).canonical(), paths.apply(at))))
+                : Optional.empty();
+        return new InclusionProofJson(
+            header, certificate, all.size(), paths.apply(index), witnesses);
+      };
     }
   }
+
+  /** The canonical bytes of another transaction of the same block, and its audit path. */
+  record WitnessJson(Bytes transaction, List<Hash> path) {}
 }
