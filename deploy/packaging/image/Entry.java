@@ -54,6 +54,9 @@ final class Entry {
     command.add(INSTALLATION + "/runtime/bin/java");
     boolean signer = Collections.indexOfSubList(arguments, List.of("signer", "serve")) == 0;
     String kind = arguments.indexOf("backup") == 0 ? "command|bulk" : "command";
+    if (String.join(" ", arguments).matches("(?s)(journal|genesis|account export|debug dump) .*")) {
+      kind = "command|any-size";
+    }
     command.addAll(options("all|" + (node || signer ? "node" : kind)));
     if (node
         && !arguments.contains("--check")
