@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -33,12 +32,14 @@ import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.ExportFile;
 import org.alphadelta.journal.inspect.read.Finding;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordJson;
 import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.journal.inspect.verify.JournalStreamCheckpoint;
 import org.alphadelta.journal.inspect.verify.SignedNote;
@@ -95,21 +96,21 @@ public final class DumpedJournal implements RecordSource {
   private final JournalHistory events;
   private final List<Finding> findings = new ArrayList<>();
 
-  private DumpedJournal(Path folder, UnaryOperator<Path> toSeekable) throws IOException {
+  private DumpedJournal(Path folder) throws IOException {
     this.folder = folder;
-    RecordSource signed = openExport(folder.resolve(EVENTS + EXPORT), toSeekable);
-    RecordSource archived = openExport(folder.resolveSibling(ARCHIVED), toSeekable);
+    RecordSource signed = openExport(folder.resolve(EVENTS + EXPORT));
+    RecordSource archived = openExport(folder.resolveSibling(ARCHIVED));
     this.events =
         new JournalHistory(
             signed,
             JournalHistory.selectEarlier(JournalHistory.readPreviousEnds(signed), archived));
   }
 
-  private RecordSource openExport(Path file, UnaryOperator<Path> toSeekable) throws IOException {
+  private RecordSource openExport(Path file) throws IOException {
     if (!FileStatus.exists(file)) {
       return JournalHistory.NOTHING;
     }
-    ExportFile export = ExportFile.open(file, toSeekable.apply(file));
+    ExportFile export = ExportFile.open(file, unpackEntry(file));
     findings.addAll(export.findings());
     return export;
   }
@@ -137,7 +138,7 @@ public final class DumpedJournal implements RecordSource {
             file
                 + " is the dump of a cluster on PostgreSQL. Read it with adn 0.4.0, or unzip it and give journal/events.jsonl as --file.");
       }
-      DumpedJournal dump = new DumpedJournal(folder, DumpedJournal::unpackEntry);
+      DumpedJournal dump = new DumpedJournal(folder);
       if (dump.streams().isEmpty()
           && dump.findings.isEmpty()
           && dump.readLines(CHECKPOINT).isEmpty()) {
@@ -285,8 +286,8 @@ public final class DumpedJournal implements RecordSource {
     private final JournalSource.Opener opener;
     private volatile Supplier<ValidatorNames> names = () -> ValidatorNames.NONE;
 
-    /** Whether the whole journal is exported, and is undamaged. */
-    private volatile boolean isSound;
+    /** What the signature covers. It is empty until a whole, undamaged journal is exported. */
+    private volatile List<JournalStreamCheckpoint> exported = List.of();
 
     /** Reads a home, without asking its node. */
     public Writer(HomeLayout home) {
@@ -314,22 +315,28 @@ public final class DumpedJournal implements RecordSource {
         throw OperatorError.no("a stream has an invalid name");
       }
       Files.createDirectories(folder);
-      export(journal.source(), streams, folder.resolve(EVENTS + EXPORT));
-      isSound = !journal.isDamaged();
+      List<JournalStreamCheckpoint> written =
+          export(journal.source(), streams, folder.resolve(EVENTS + EXPORT));
+      exported = journal.isDamaged() ? List.of() : written;
     }
 
     /**
      * A signature covers whole streams, and a long audit would take up the time for all others. So
      * only its newest events are exported, to a file beside the signed ones.
+     *
+     * @return the checkpoints of the streams in {@code file}
      */
-    static void export(RecordSource source, Collection<String> streams, Path file)
-        throws IOException {
+    static List<JournalStreamCheckpoint> export(
+        RecordSource source, Collection<String> streams, Path file) throws IOException {
+      SortedMap<String, JournalStreamCheckpoint> checkpoints = new TreeMap<>();
       try (OutputStream out = new BufferedOutputStream(Room.openChecked(file))) {
         for (String stream : streams) {
           long omitted =
               Streams.isAudit(stream) ? source.readLastSequence(stream) - MAX_AUDIT_EVENTS : 0;
           if (omitted <= 0) {
-            writeTimeline(Timeline.of(source, List.of(stream)), out);
+            writeTimeline(Timeline.of(source, List.of(stream)), out)
+                .toCheckpoint(stream)
+                .ifPresent(one -> checkpoints.put(stream, one));
           } else {
             Path newest =
                 file.resolveSibling(
@@ -346,22 +353,25 @@ public final class DumpedJournal implements RecordSource {
         Files.delete(file); // half an export would pass for a whole one
         throw cut;
       }
+      return List.copyOf(checkpoints.values());
     }
 
-    private static void writeTimeline(Timeline timeline, OutputStream out) throws IOException {
+    private static JournalStreamCheckpoint.Leaves writeTimeline(Timeline timeline, OutputStream out)
+        throws IOException {
+      var leaves = new JournalStreamCheckpoint.Leaves(Long.MAX_VALUE);
       for (var records = timeline.records().iterator(); records.hasNext(); ) {
-        out.write(
-            (RecordJson.toExportJson(records.next()) + "\n").getBytes(StandardCharsets.UTF_8));
+        JournalRecord record = records.next();
+        out.write((RecordJson.toExportJson(record) + "\n").getBytes(StandardCharsets.UTF_8));
+        leaves.visit(new StoredEntry.Recorded(record.sequence(), record));
       }
+      return leaves;
     }
 
     /** Signs the export with the node key, unless it is incomplete or damaged. */
     public void sign(Path folder, HomeLayout home, CommandContext context)
         throws IOException, ConfigException, KeyFileException {
-      DumpedJournal written =
-          new DumpedJournal(Files.createDirectories(folder), UnaryOperator.identity());
-      List<JournalStreamCheckpoint> all = JournalStreamCheckpoint.of(written, written.streams());
-      if (!isSound || all.isEmpty()) {
+      List<JournalStreamCheckpoint> all = exported;
+      if (all.isEmpty()) {
         throw OperatorError.no("the journal is empty, damaged or not wholly exported");
       }
       KeyPair key = HomeFiles.readNodeKey(HomeFiles.loadConfig(home, context));

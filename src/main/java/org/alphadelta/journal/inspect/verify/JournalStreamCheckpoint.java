@@ -60,23 +60,27 @@ public record JournalStreamCheckpoint(String origin, long size, Hash root) {
       RecordSource source, String stream, long most) {
     Leaves leaves = new Leaves(most);
     source.read(stream, 1, leaves);
-    return leaves.first.map(
-        link ->
-            new JournalStreamCheckpoint(
-                PREFIX + stream + "/" + link, leaves.tree.size(), leaves.tree.root()));
+    return leaves.toCheckpoint(stream);
   }
 
   /**
    * Adds the record hashes of a journal stream to a Merkle tree, in order. It stops at the first
    * missing or unreadable record, or when the tree has {@code most} leaves.
    */
-  private static final class Leaves implements RecordSource.Visitor {
+  public static final class Leaves implements RecordSource.Visitor {
     private final long most;
     private final MerkleTree.Growing tree = new MerkleTree.Growing();
     private Optional<Hash> first = Optional.empty();
 
-    private Leaves(long most) {
+    public Leaves(long most) {
       this.most = most;
+    }
+
+    /** Returns empty if no record has been visited. */
+    public Optional<JournalStreamCheckpoint> toCheckpoint(String stream) {
+      return first.map(
+          link ->
+              new JournalStreamCheckpoint(PREFIX + stream + "/" + link, tree.size(), tree.root()));
     }
 
     @Override
