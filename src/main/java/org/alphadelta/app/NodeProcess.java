@@ -379,8 +379,7 @@ final class NodeProcess {
             new LiveNode.Stores(
                 new ParameterStore(disk, home),
                 archive,
-                own ->
-                    new JournalWithArchive(own, home.archive().journal(), MonotonicClock.system()),
+                own -> new JournalWithArchive(own, home, MonotonicClock.system()),
                 Stream.of(home, home.archive())
                     .flatMap(place -> ChainDirectory.readDroppedPairs(disk, place).stream())
                     .toList(),

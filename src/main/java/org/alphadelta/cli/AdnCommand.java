@@ -111,6 +111,13 @@ public abstract class AdnCommand extends HelpOptions implements Callable<Integer
     return !shell().out().checkError();
   }
 
+  /** Like {@link #printLine}, with one write for all lines. */
+  protected final boolean printLines(List<String> lines) {
+    progress().eraseBeforeOutput();
+    lines.forEach(line -> shell().out().append(formatLine(line)).append(System.lineSeparator()));
+    return !shell().out().checkError();
+  }
+
   /**
    * Prints {@code lines} under {@code -o text}, or {@code json} under {@code -o json}.
    *

@@ -214,7 +214,8 @@ final class JournalExplain extends AdnCommand {
       journals.getFirst().journal().ifPresent(one -> one.requireStream(Streams.NODE));
     }
     IncidentStory story =
-        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, progress()).limitToPeriod(from, to);
+        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, from, progress())
+            .limitToPeriod(from, to);
     print(story.toText(), MissedReportJson.of(story, Integer.MAX_VALUE));
     if (journals.size() == 1 && home.filter(this::hasSiblings).isPresent()) {
       printNote(

@@ -1,6 +1,7 @@
 package org.alphadelta.cli.journal;
 
 import java.util.List;
+import java.util.stream.Gatherers;
 import org.alphadelta.cli.ShowsAddresses;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.journal.inspect.read.RecordJson;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Command;
     footer = {"  adn journal export --home node1", "  adn journal verify --file node1.jsonl"})
 @ShowsAddresses
 final class JournalExport extends JournalVerb {
+  private static final int LINES_PER_WRITE = 100;
 
   @Override
   protected int runOnJournal(Journal journal) {
@@ -30,7 +32,9 @@ final class JournalExport extends JournalVerb {
       // Unreadable records are reported on stderr after the export.
       if (!Timeline.of(source, List.of(stream))
           .records()
-          .allMatch(record -> printLine(RecordJson.toExportJson(record).toString()))) {
+          .map(record -> RecordJson.toExportJson(record).toString())
+          .gather(Gatherers.windowFixed(LINES_PER_WRITE))
+          .allMatch(this::printLines)) {
         break;
       }
     }

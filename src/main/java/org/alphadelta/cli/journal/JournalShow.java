@@ -127,6 +127,7 @@ final class JournalShow extends AdnCommand {
   /** Read when the first line of a gap needs them, and again after each poll. */
   private Optional<Map<Hash, Supplier<String>>> incidents = Optional.empty();
 
+  private long sinceMillis;
   private long shown;
   private boolean hasOmittedAudit;
 
@@ -181,6 +182,7 @@ final class JournalShow extends AdnCommand {
     int exitCode = ExitCode.DONE;
     try {
       filter = options.toFilter(journals, context().codecs(), this::printNote);
+      sinceMillis = filter.sinceMillis();
       merged = new MergedTimeline(line -> printOrBuffer(line, filter));
       goesOn = printExisting(merged, filter);
     } finally {
@@ -221,14 +223,22 @@ final class JournalShow extends AdnCommand {
   private boolean printExisting(MergedTimeline merged, EventFilter filter) {
     tail = follow && from.isEmpty() ? Optional.of(last.orElse(NEWEST_BEFORE_FOLLOWING)) : last;
     Optional<Integer> count = tail;
-    FollowedJournal.Start start =
-        (records, origin, streams) ->
-            count.isPresent()
-                ? findTailStart(count.get(), records, origin, streams, filter)
-                : Maps.toMap(streams, stream -> Math.max(0, from.orElse(1L) - 1));
+    Function<FollowedJournal, FollowedJournal.Start> start =
+        journal ->
+            (records, origin, streams) ->
+                count.isPresent()
+                    ? findTailStart(count.get(), records, origin, streams, filter)
+                    : Maps.toMap(
+                        streams,
+                        stream ->
+                            Math.max(
+                                from.orElse(1L) - 1,
+                                journal.countEventsBefore(sinceMillis, records, stream)));
     boolean goesOn =
         readAndEmitEvents(
-                journal -> journal.read(filter::includes, start, progress()), merged, filter)
+                journal -> journal.read(filter::includes, start.apply(journal), progress()),
+                merged,
+                filter)
             && merged.emitLinesUpTo(merged.lineCount())
             && Stream.concat(newest.stream(), future.stream()).allMatch(this::printEvent);
     if (hasOmittedAudit && format() != OutputFormat.JSON) {
@@ -377,7 +387,8 @@ final class JournalShow extends AdnCommand {
       long maxEvents = follow || last.isPresent() ? IncidentStory.RECENT_EVENTS : Long.MAX_VALUE;
       incidents =
           Optional.of(
-              FollowedJournal.readIncidents(journals, maxEvents, progress()).indexByRecord());
+              FollowedJournal.readIncidents(journals, maxEvents, sinceMillis, progress())
+                  .indexByRecord());
     }
     return gap.map(record -> incidents.orElseThrow().get(record.link()))
         .map(Supplier::get)

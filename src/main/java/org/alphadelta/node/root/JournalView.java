@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.node.runtime.Journaled;
 
-/** The journal that a node shows to its clients. No method blocks. */
+/** The journal that a node shows to its clients. Only {@link #skim} blocks. */
 public interface JournalView {
   /** Asks the store for the names of all streams, sorted. */
   CompletionStage<List<String>> readStreams();
@@ -18,6 +20,9 @@ public interface JournalView {
    * {@code from}. Fails with {@link JournalDamage} if a record is changed or missing.
    */
   CompletionStage<List<JournalRecord>> readRecords(String stream, long from, int limit);
+
+  /** Like {@code RecordSource.skim}. It blocks on the disk. */
+  default void skim(String stream, Predicate<SkimmedRecord> goesOn) {}
 
   /** Returns the newest durable record of each stream, from memory. */
   SortedMap<String, HashChain> ends();

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 
@@ -62,6 +64,11 @@ public final class ContinuityCheck implements RecordSource {
           next[0] = entry.sequence() + 1;
           return visitor.visit(entry);
         });
+  }
+
+  @Override
+  public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+    source.skim(stream, goesOn);
   }
 
   private void checkHashLink(long expected, Timeline.Recorded recorded) {

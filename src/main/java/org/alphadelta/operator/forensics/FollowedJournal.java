@@ -30,6 +30,7 @@ import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.explain.ObservedJournal;
 import org.alphadelta.journal.inspect.explain.Story;
+import org.alphadelta.journal.inspect.read.Horizon;
 import org.alphadelta.journal.inspect.read.MergedTimeline.Copy;
 import org.alphadelta.journal.inspect.read.MergedTimeline.Origin;
 import org.alphadelta.journal.inspect.read.RecordSource;
@@ -81,6 +82,7 @@ public final class FollowedJournal {
   /** The start of the first reading, until that has succeeded. */
   private Optional<Start> unusedStart = Optional.empty();
 
+  private Horizon horizon = new Horizon(0);
   private boolean isPolled;
   private boolean hasFailed;
   private String lastError = "";
@@ -125,6 +127,7 @@ public final class FollowedJournal {
 
   /** Opens the journal, or refreshes it over the same connection. */
   public void open() {
+    horizon = new Horizon(0);
     opened = tryRead(this::reopen).or(() -> opened);
   }
 
@@ -214,11 +217,20 @@ public final class FollowedJournal {
   }
 
   /**
-   * Joins the incidents in the last {@code maxEvents} of each stream. The missed heights of a
-   * journal that fails count as unknown.
+   * Joins the incidents since a time, in the last {@code maxEvents} of each stream. The missed
+   * heights of a journal that fails count as unknown.
    */
   public static IncidentStory readIncidents(
-      List<FollowedJournal> journals, long maxEvents, ProgressDisplay progress) {
+      List<FollowedJournal> journals, long maxEvents, long sinceMillis, ProgressDisplay progress) {
+    return IncidentStory.since(
+        sinceMillis, horizon -> observe(journals, maxEvents, horizon, progress));
+  }
+
+  private static List<ObservedJournal> observe(
+      List<FollowedJournal> journals,
+      long maxEvents,
+      long horizonMillis,
+      ProgressDisplay progress) {
     List<ObservedJournal> read = new ArrayList<>();
     for (FollowedJournal one : journals) {
       String name = one.isAlone ? "" : one.name();
@@ -229,11 +241,27 @@ public final class FollowedJournal {
                           name,
                           one.journalWithContinuityCheck(progress).source(),
                           one.networkAwareCodecs(),
-                          maxEvents))
+                          maxEvents,
+                          one.horizonAt(horizonMillis)))
               .orElseGet(
                   () -> ObservedJournal.read(name, RecordSource.of(List.of()), one.codecs, 0)));
     }
-    return IncidentStory.of(read);
+    return read;
+  }
+
+  /** Returns how many of a stream's first events a question about the time since then can skip. */
+  public long countEventsBefore(long sinceMillis, RecordSource records, String stream) {
+    return horizonAt(IncidentStory.firstHorizonMillis(sinceMillis))
+        .findPast(records, stream)
+        .last();
+  }
+
+  /** A listing and the incidents beside it share a horizon, so that each stream is skimmed once. */
+  private Horizon horizonAt(long millis) {
+    if (horizon.millis() != millis) {
+      horizon = new Horizon(millis);
+    }
+    return horizon;
   }
 
   /** Chooses where to begin in some streams. */

@@ -166,9 +166,10 @@ public final class HomeJournal {
     JournalAnchorFindings.Comparison anchor = JournalAnchorFindings.readAnchorForComparison(home);
     RecordSource source =
         RemoteRecords.of(
-            AdminAccess.adminClient(home.root(), context.shell()),
-            /* isAdminPort= */ true,
-            patience);
+                AdminAccess.adminClient(home.root(), context.shell()),
+                /* isAdminPort= */ true,
+                patience)
+            .withFilesOf(home);
     return new Journal(source, anchor.compareWith(source), Optional.of(home), true);
   }
 

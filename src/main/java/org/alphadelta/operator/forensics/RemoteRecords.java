@@ -3,10 +3,13 @@ package org.alphadelta.operator.forensics;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.journal.Correlation;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.SkimmedRecord;
+import org.alphadelta.journal.inspect.read.JournalFiles;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.StoredEntry;
 import org.alphadelta.journal.inspect.read.Timeline;
@@ -17,6 +20,7 @@ import org.alphadelta.node.api.json.JournalApi.StreamsJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.RemoteGenesis;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Reads the journal of a running node over HTTP, one page at a time. It verifies no hash. With
@@ -27,7 +31,8 @@ record RemoteRecords(
     boolean isAdminPort,
     Optional<String> sibling,
     List<String> streams,
-    Runnable beforeRequest)
+    Runnable beforeRequest,
+    Optional<HomeLayout> home)
     implements RecordSource {
   private static final String PUBLIC = "/v1/journal/streams";
   private static final String ADMIN = "/v1/admin/journal/streams";
@@ -44,12 +49,14 @@ record RemoteRecords(
   }
 
   static RemoteRecords of(NodeHttpClient node, boolean isAdminPort, Duration patience) {
-    return new RemoteRecords(node, isAdminPort, Optional.empty(), List.of(), () -> {})
+    return new RemoteRecords(
+            node, isAdminPort, Optional.empty(), List.of(), () -> {}, Optional.empty())
         .withCurrentStreams(patience);
   }
 
   static RemoteRecords ofSibling(NodeHttpClient admin, String machine) {
-    return new RemoteRecords(admin, true, Optional.of(machine), List.of(), () -> {})
+    return new RemoteRecords(
+            admin, true, Optional.of(machine), List.of(), () -> {}, Optional.empty())
         .withCurrentStreams(SIBLING_PATIENCE);
   }
 
@@ -64,12 +71,29 @@ record RemoteRecords(
         (isAdminPort ? ADMIN : PUBLIC) + sibling.map(name -> "?machine=" + name).orElse("");
     StreamsJson listed = node.get(path, StreamsJson.class, patience);
     return new RemoteRecords(
-        node, isAdminPort, sibling, listed.all().stream().distinct().sorted().toList(), () -> {});
+        node,
+        isAdminPort,
+        sibling,
+        listed.all().stream().distinct().sorted().toList(),
+        () -> {},
+        home);
   }
 
   /** Returns a copy that runs {@code check} before it asks for a page. */
   RemoteRecords withCheckBeforeEachRequest(Runnable check) {
-    return new RemoteRecords(node, isAdminPort, sibling, streams, check);
+    return new RemoteRecords(node, isAdminPort, sibling, streams, check, home);
+  }
+
+  /**
+   * Returns a copy that skims the files of the node's home, which is faster than asking for them.
+   */
+  RemoteRecords withFilesOf(HomeLayout own) {
+    return new RemoteRecords(node, isAdminPort, sibling, streams, beforeRequest, Optional.of(own));
+  }
+
+  @Override
+  public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+    home.ifPresent(own -> JournalFiles.skim(own.journal(), stream, goesOn));
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileStatus;
@@ -34,6 +35,7 @@ public final class LevelEntries {
   private final Path directory;
   private final Range range;
   private final LevelFindings faults;
+  private Supplier<Map<Path, LevelTable.Index>> indexes = HashMap::new;
   private final Deque<LevelManifest.Table> waiting;
   private final PriorityQueue<Run> open =
       new PriorityQueue<>((one, other) -> compare(one.next, other.next));
@@ -112,6 +114,29 @@ public final class LevelEntries {
       LevelFindings faults,
       Visitor visitor) {
     withLogs(directory, live, origin, range, faults).visitInOrder(visitor);
+  }
+
+  /**
+   * Walks with what a {@link LevelPages} has kept: the sorted log entries in the range, and
+   * indexes.
+   */
+  static void walk(
+      Path directory,
+      LevelManifest live,
+      Range range,
+      List<Entry> logged,
+      Map<Path, LevelTable.Index> indexes,
+      Visitor visitor) {
+    LevelEntries entries = new LevelEntries(directory, range, live, new LevelFindings());
+    entries.indexes = () -> indexes;
+    entries.addRun(new Run(logged.iterator()));
+    entries.visitInOrder(visitor);
+  }
+
+  /** Returns all entries of these logs, sorted. */
+  static List<Entry> readLogs(Path directory, LevelManifest live, List<Path> logs) {
+    return new LevelEntries(directory, Range.ALL, live, new LevelFindings())
+        .readLogEntries(logs, LevelLog.Content.OWN);
   }
 
   private static LevelEntries withLogs(
@@ -202,7 +227,7 @@ public final class LevelEntries {
     return Arrays.copyOf(key, key.length + 1);
   }
 
-  private static int compare(Entry one, Entry other) {
+  static int compare(Entry one, Entry other) {
     int order = Arrays.compareUnsigned(one.key(), other.key());
     return order != 0 ? order : Long.compare(other.change(), one.change());
   }
@@ -274,7 +299,7 @@ public final class LevelEntries {
   private void openTable(LevelManifest.Table table, Range wanted) {
     Path path = table.pathIn(directory);
     if (FileStatus.isRegularFile(path)) {
-      addRun(new Run(path, wanted, faults));
+      addRun(new Run(path, wanted, faults, indexes.get()));
     }
   }
 
@@ -344,10 +369,10 @@ public final class LevelEntries {
       this.table = Optional.empty();
     }
 
-    private Run(Path path, Range range, LevelFindings faults) {
+    private Run(Path path, Range range, LevelFindings faults, Map<Path, LevelTable.Index> indexes) {
       LevelInputFile input = LevelInputFile.open(path);
       this.file = Optional.of(input);
-      LevelTable blocks = new LevelTable(path, input, range.from(), faults);
+      LevelTable blocks = new LevelTable(path, input, range.from(), faults, indexes);
       this.table = Optional.of(blocks);
       this.entries = new OfTable(blocks, range);
     }

@@ -5,9 +5,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -31,8 +33,8 @@ final class LevelTable {
   private final LevelInputFile file;
   private final long footer;
   private final LevelFindings found;
-  private final Deque<DataBlock> waiting = new ArrayDeque<>();
-  private Optional<Handle> metaindex = Optional.empty();
+  private final Index index;
+  private int nextBlock;
   private long covered;
   private boolean faulty;
 
@@ -43,17 +45,26 @@ final class LevelTable {
    * @param found receives the table's first fault
    */
   LevelTable(Path path, LevelInputFile file, byte[] from, LevelFindings found) {
+    this(path, file, from, found, new HashMap<>());
+  }
+
+  /** Takes the index from {@code indexes}, or adds it there. A table never changes. */
+  LevelTable(
+      Path path, LevelInputFile file, byte[] from, LevelFindings found, Map<Path, Index> indexes) {
     this.path = path;
     this.file = file;
     this.footer = file.size() - FOOTER;
     this.found = found;
-    try {
-      readIndex();
-    } catch (IllegalArgumentException e) {
-      reportFirstFault(footer, String.valueOf(e.getMessage()));
+    Index known = indexes.get(path);
+    index = known == null ? readIndex() : known;
+    if (!faulty) {
+      indexes.put(path, index);
     }
     skipBlocksBefore(from);
   }
+
+  /** Where the blocks of a table are. */
+  record Index(List<DataBlock> blocks, Optional<Handle> metaindex) {}
 
   private record Handle(long offset, long size) {
     static Handle of(LevelInput in) {
@@ -73,13 +84,25 @@ final class LevelTable {
     }
   }
 
-  private void readIndex() {
+  /** After a fault, it has the blocks that were found before it. */
+  private Index readIndex() {
+    List<DataBlock> blocks = new ArrayList<>();
+    try {
+      return new Index(blocks, readIndexInto(blocks));
+    } catch (IllegalArgumentException e) {
+      reportFirstFault(footer, String.valueOf(e.getMessage()));
+      return new Index(blocks, Optional.empty());
+    }
+  }
+
+  /** Returns the place of the metaindex. */
+  private Optional<Handle> readIndexInto(List<DataBlock> blocks) {
     if (footer < 0
         || littleEndian(file.readBytes(footer, FOOTER)).getLong(FOOTER - Long.BYTES) != MAGIC) {
       reportFirstFault(
           Math.max(0, file.size() - Long.BYTES),
           "the table's footer is missing or corrupt; the file has " + file.size() + " bytes");
-      return;
+      return Optional.empty();
     }
     byte[] end = file.readBytes(footer, FOOTER);
     LevelInput in = new LevelInput(end, 0);
@@ -93,14 +116,15 @@ final class LevelTable {
         "the table's footer is corrupt");
     forEachEntry(
         index,
-        (limit, value) -> waiting.add(new DataBlock(limit, Handle.of(new LevelInput(value, 0)))));
-    metaindex = Optional.of(meta);
+        (limit, value) -> blocks.add(new DataBlock(limit, Handle.of(new LevelInput(value, 0)))));
+    return Optional.of(meta);
   }
 
   /** Skips the next data blocks, as far as they hold only smaller keys. */
   void skipBlocksBefore(byte[] key) {
-    while (!waiting.isEmpty() && waiting.element().endsBefore(key)) {
-      covered = waiting.remove().handle().end();
+    List<DataBlock> blocks = index.blocks();
+    while (nextBlock < blocks.size() && blocks.get(nextBlock).endsBefore(key)) {
+      covered = blocks.get(nextBlock++).handle().end();
     }
   }
 
@@ -110,10 +134,10 @@ final class LevelTable {
    * @return false if no block was left
    */
   boolean readNextBlock(Consumer<LevelEntries.Entry> entries) {
-    DataBlock next = waiting.poll();
+    DataBlock next = nextBlock < index.blocks().size() ? index.blocks().get(nextBlock++) : null;
     try {
       if (next == null) {
-        metaindex.ifPresent(this::checkMetaBlocks);
+        index.metaindex().ifPresent(this::checkMetaBlocks);
       } else {
         Handle data = next.handle();
         checkContiguous(data);

@@ -2,13 +2,16 @@ package org.alphadelta.journal.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +34,9 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
   /** The newest events of each stream that a server reads, which bounds its memory. */
   public static final int RECENT_EVENTS = 10_000;
 
+  /** How far before a period, or before its first incident, the journals are read. */
+  private static final long LEAD_MILLIS = Duration.ofHours(2).toMillis();
+
   /** Tells the story of one journal, from the last {@code maxEvents} of each stream. */
   public static IncidentStory of(RecordSource source, EventCodecs codecs, long maxEvents) {
     return of(List.of(ObservedJournal.read("", source, codecs, maxEvents)));
@@ -39,6 +45,47 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
   /** Joins journals that have distinct names. Each is believed only under its own name. */
   public static IncidentStory of(List<ObservedJournal> journals) {
     return new IncidentStory(journals, IncidentJoiner.join(journals));
+  }
+
+  /**
+   * Tells at least the incidents that last until {@code sinceMillis} or longer, without reading
+   * what ended long before. A condition that is older than that is told without the other
+   * observations at its beginning, unless it is a stall.
+   *
+   * @param readFrom reads the journals with a horizon, see {@link ObservedJournal#read}
+   */
+  public static IncidentStory since(
+      long sinceMillis, LongFunction<List<ObservedJournal>> readFrom) {
+    long horizon = firstHorizonMillis(sinceMillis);
+    while (true) {
+      IncidentStory story = of(readFrom.apply(horizon));
+      OptionalLong cut = story.findCutOffBeginning(sinceMillis, horizon + LEAD_MILLIS / 2);
+      if (horizon == 0 || cut.isEmpty()) {
+        return story;
+      }
+      // At least doubling the lead keeps the work in proportion to the incident's length.
+      horizon = Math.max(0, Math.min(cut.getAsLong() - LEAD_MILLIS, 2 * horizon - sinceMillis));
+    }
+  }
+
+  /** Returns the horizon with which {@link #since} begins. */
+  public static long firstHorizonMillis(long sinceMillis) {
+    return Math.max(0, sinceMillis - LEAD_MILLIS);
+  }
+
+  /** Returns where the incidents of a period begin that may go on before {@code edgeMillis}. */
+  private OptionalLong findCutOffBeginning(long sinceMillis, long edgeMillis) {
+    return limitToPeriod(sinceMillis, Long.MAX_VALUE).incidents.stream()
+        .filter(one -> one.kind() != Kind.UNRECORDED)
+        .flatMap(one -> one.observations().stream())
+        .filter(one -> one.span().fromMillis() < edgeMillis)
+        .filter(
+            one ->
+                one.role() == Observation.Role.GAP
+                    || one.is(Observation.STOPPED)
+                    || one.span().untilMillis() < edgeMillis)
+        .mapToLong(one -> one.span().fromMillis())
+        .min();
   }
 
   /** Returns the time of the oldest event that was read, or 0. */

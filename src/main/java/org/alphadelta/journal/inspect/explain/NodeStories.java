@@ -1,10 +1,14 @@
 package org.alphadelta.journal.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
+import static com.google.common.collect.Streams.stream;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Multiset;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +16,17 @@ import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.EventJson;
+import org.alphadelta.journal.inspect.read.Horizon;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.consensus.message.Evidence;
@@ -41,10 +49,13 @@ public final class NodeStories {
    */
   public static Story explainJoin(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
-    Timeline.withEarlier(source, List.of(Streams.GENESIS, Streams.NODE))
-        .forEachEvent(
-            codecs,
-            (record, event) -> {
+    readJoinRecords(source)
+        .forEachRemaining(
+            record -> {
+              if (!(codecs.decode(record) instanceof EventReading.Known known)) {
+                return;
+              }
+              Canonical event = known.event();
               if (event instanceof GenesisEvent genesis
                   && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
                 draft.addSentence(record);
@@ -59,6 +70,25 @@ public final class NodeStories {
               }
             });
     return draft.toStory();
+  }
+
+  /** Of the stream {@code node}, a join needs only landmarks. */
+  private static Iterator<JournalRecord> readJoinRecords(RecordSource source) {
+    List<Iterator<Timeline.Item>> parts = new ArrayList<>();
+    for (String stream : source.streams()) {
+      if (Streams.is(stream, Streams.GENESIS)) {
+        parts.add(Timeline.of(source, List.of(stream)));
+      } else if (Streams.is(stream, Streams.NODE)) {
+        parts.add(new Horizon(Long.MAX_VALUE).findPast(source, stream).readRest(source));
+      }
+    }
+    return Iterators.mergeSorted(
+        parts.stream()
+            .map(part -> stream(part).flatMap(item -> item.asRecord().stream()).iterator())
+            .toList(),
+        Comparator.comparing((JournalRecord record) -> !Streams.isEarlier(record.stream()))
+            .thenComparingLong(JournalRecord::timeMillis)
+            .thenComparing(JournalRecord::stream));
   }
 
   private static String describeAttesters(

@@ -1,11 +1,13 @@
 package org.alphadelta.journal.inspect.explain;
 
+import com.google.common.collect.Iterators;
 import com.google.common.collect.Maps;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.explain.Observation.Heights;
 import org.alphadelta.journal.inspect.explain.Observation.Role;
+import org.alphadelta.journal.inspect.read.Horizon;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.Timeline;
 import org.alphadelta.protocol.governance.ValidatorChange;
@@ -116,6 +119,9 @@ public final class ObservedJournal {
   private final EventCodecs codecs;
   private final boolean knowsMisses;
 
+  /** Observations that ended before this time are left out. */
+  private final Horizon horizon;
+
   /** The first key of each validator that has rotated its key, by its later keys. */
   private final Map<PublicKey, PublicKey> firstKeys = new HashMap<>();
 
@@ -123,7 +129,8 @@ public final class ObservedJournal {
   private long beginsMillis;
   private long endsMillis;
 
-  private ObservedJournal(String origin, EventCodecs codecs, boolean knowsMisses) {
+  private ObservedJournal(String origin, EventCodecs codecs, boolean knowsMisses, Horizon horizon) {
+    this.horizon = horizon;
     this.origin = origin;
     this.codecs = codecs;
     this.knowsMisses = knowsMisses;
@@ -137,8 +144,14 @@ public final class ObservedJournal {
    */
   public static ObservedJournal read(
       String origin, RecordSource source, EventCodecs codecs, long maxEvents) {
+    return read(origin, source, codecs, maxEvents, new Horizon(0));
+  }
+
+  /** Leaves out the observations that ended before the horizon, and skips their events. */
+  public static ObservedJournal read(
+      String origin, RecordSource source, EventCodecs codecs, long maxEvents, Horizon horizon) {
     ObservedJournal journal =
-        new ObservedJournal(origin, codecs, source.streams().contains(Streams.NODE));
+        new ObservedJournal(origin, codecs, source.streams().contains(Streams.NODE), horizon);
     readNewest(source, Streams.VALIDATORS, maxEvents).forEach(journal::noteRotation);
     if (journal.knowsMisses) {
       journal.new NodeStream().read(source, maxEvents);
@@ -203,6 +216,12 @@ public final class ObservedJournal {
         origin, label, subject, role, span, text, events, links, List.of(), List.of());
   }
 
+  private void addObservation(Observation one) {
+    if (one.span().untilMillis() >= horizon.millis()) {
+      observations.add(one);
+    }
+  }
+
   private static Stream<JournalRecord> readNewest(
       RecordSource source, String stream, long maxEvents) {
     List<String> parts =
@@ -245,11 +264,11 @@ public final class ObservedJournal {
                     List.of(record.link())));
       } else if (open.isPresent() && (kind.equals("completed") || kind.equals("handed-over"))) {
         // A late validator completes the upgrade long after the block that dates this event.
-        observations.add(open.get().endingAt(record.timeMillis(), "", record.id()));
+        addObservation(open.get().endingAt(record.timeMillis(), "", record.id()));
         open = Optional.empty();
       }
     }
-    open.ifPresent(observations::add);
+    open.ifPresent(this::addObservation);
   }
 
   private static Role classify(ConditionCode code) {
@@ -279,7 +298,7 @@ public final class ObservedJournal {
       span = span.extendTo(one.span());
       nextHeights.put(heights.chain(), heights.last() + 1);
     }
-    groups.forEach(group -> observations.add(toObservation(lane, group)));
+    groups.forEach(group -> addObservation(toObservation(lane, group)));
   }
 
   private Observation toObservation(Lane lane, List<Stretch> group) {
@@ -323,16 +342,17 @@ public final class ObservedJournal {
       if (older == 0 && source.streams().contains(earlier)) {
         readSkipping(source, earlier, countEventsToSkip(source, earlier, maxEvents));
         // The first record only links the two.
-        Timeline.forwardFrom(source, Map.of(Streams.NODE, 1L), Map.of())
-            .forEachRemaining(this::readItem);
+        Iterator<Timeline.Item> own = horizon.findPast(source, Streams.NODE).readRest(source);
+        Iterators.advance(own, 1);
+        own.forEachRemaining(this::readItem);
       } else {
         readSkipping(source, Streams.NODE, older);
       }
       endsMillis = Math.max(endsMillis, lastAliveMillis());
       closeUnreadPeriodAsUnrecorded(TimeSpan.OPEN);
 
-      conditions.values().forEach(open -> observations.add(open.observation()));
-      stop.ifPresent(observations::add);
+      conditions.values().forEach(open -> addObservation(open.observation()));
+      stop.ifPresent(ObservedJournal.this::addObservation);
       lanes.forEach(ObservedJournal.this::addStretches);
       if (validator.isEmpty()) {
         validator = findValidatorInFirstEvents(source, Math.min(older, FIRST_EVENTS));
@@ -349,9 +369,11 @@ public final class ObservedJournal {
                 new Story.Sentence(
                     "only 'adn journal explain' reads these older events.",
                     List.of(new EventId(stream, older))));
+        Timeline.forwardFrom(source, Map.of(stream, older), Map.of())
+            .forEachRemaining(this::readItem);
+      } else {
+        horizon.findPast(source, stream).readRest(source).forEachRemaining(this::readItem);
       }
-      Timeline.forwardFrom(source, Map.of(stream, older), Map.of())
-          .forEachRemaining(this::readItem);
     }
 
     /** A journal may name its validator only at its beginning, and that of an observer never. */
@@ -437,6 +459,9 @@ public final class ObservedJournal {
     }
 
     private void addMissedHeightRange(DutyEvent duty, Entry entry) {
+      if (Math.max(entry.millis(), duty.lastBlockMillis()) < horizon.millis()) {
+        return;
+      }
       Address absent = new Address(duty.chain().network(), duty.validator().firstKey());
       Lane lane = new Lane(Observation.ABSENT, absent.key().hex());
       Optional<String> guess = Optional.empty();
@@ -465,7 +490,7 @@ public final class ObservedJournal {
           home.mayHaveLostEvents() || home instanceof HomeEvent.Recovered
               ? Role.NOTABLE
               : Role.CONTEXT;
-      observations.add(
+      addObservation(
           newObservation(
               EventCodecs.kindOf(entry.record().manifest()),
               role,
@@ -495,7 +520,7 @@ public final class ObservedJournal {
 
     private void onWatermarkRaised(NodeEvent.SignStateRaised raised, Entry entry) {
       if (!raised.isForEver()) {
-        observations.add(
+        addObservation(
             newObservation(
                 "watermark-raised", Role.OBSTACLE, entry, entry.millis(), entry.sentence()));
         addUnrecordedPeriod(
@@ -516,7 +541,7 @@ public final class ObservedJournal {
               ? ""
               : " At its start: " + String.join("; ", started.recovered()) + ".";
       if (last.filter(before -> before.id().sequence() == 1).isPresent()) {
-        observations.add(
+        addObservation(
             newObservation(
                 "first-start",
                 Role.OBSTACLE,
@@ -524,7 +549,7 @@ public final class ObservedJournal {
                 entry.millis(),
                 "The node started, and this journal has no earlier run."));
       } else if (last.isPresent() && stop.isEmpty()) {
-        observations.add(
+        addObservation(
             observe(
                 Observation.UNCLEAN_STOP,
                 "",
@@ -542,7 +567,7 @@ public final class ObservedJournal {
 
     private void closePreviousRunObservations(Entry entry, String remark) {
       last.ifPresent(this::closeOpenConditionsAt);
-      stop.ifPresent(since -> observations.add(since.endingAt(entry.millis(), remark, entry.id())));
+      stop.ifPresent(since -> addObservation(since.endingAt(entry.millis(), remark, entry.id())));
       stop = Optional.empty();
     }
 
@@ -582,7 +607,7 @@ public final class ObservedJournal {
 
     /** The condition lasts for a day, but the offence does not. */
     private void addEvidence(List<PublicKey> offenders, Entry entry) {
-      observations.add(
+      addObservation(
           newObservation(
                   Observation.EVIDENCE, Role.NOTABLE, entry, entry.millis(), entry.sentence())
               .naming(toAddresses(offenders), entry.sentence()));
@@ -623,17 +648,17 @@ public final class ObservedJournal {
             " Dated by its end, because it began at "
                 + Timeline.formatTime(open.startedMillis())
                 + " by a wrong clock.";
-        observations.add(open.observation().lasting(span, remark, entry.id()));
+        addObservation(open.observation().lasting(span, remark, entry.id()));
       } else {
         long until = LongMath.saturatedAdd(open.startedMillis(), lasted);
-        observations.add(open.observation().endingAt(until, "", entry.id()));
+        addObservation(open.observation().endingAt(until, "", entry.id()));
       }
     }
 
     /** A condition is known to have lasted only until the last record of its run. */
     private void closeOpenConditionsAt(Entry end) {
       for (OpenCondition open : conditions.values()) {
-        observations.add(
+        addObservation(
             open.observation()
                 .endingAt(end.record().timeMillis(), " It may have lasted longer.", end.id()));
       }

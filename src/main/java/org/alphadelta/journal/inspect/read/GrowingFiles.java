@@ -2,6 +2,8 @@ package org.alphadelta.journal.inspect.read;
 
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.alphadelta.journal.SkimmedRecord;
 
 /** The files of a running node, up to the records that they had when they were opened. */
 public record GrowingFiles(RecordSource files) implements RecordSource {
@@ -31,5 +33,10 @@ public record GrowingFiles(RecordSource files) implements RecordSource {
             return last[0] < end;
           });
     }
+  }
+
+  @Override
+  public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+    files.skim(stream, goesOn);
   }
 }

@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelEntries;
 import org.alphadelta.storage.leveldb.LevelLog;
+import org.alphadelta.storage.leveldb.LevelPages;
 
 /**
  * Reads the streams of an Akka Persistence journal directly from its files, one entry at a time. It
@@ -24,7 +27,7 @@ import org.alphadelta.storage.leveldb.LevelLog;
  * @param counters the highest sequence number stored for each stream
  */
 public record JournalFiles(
-    Path directory, SortedMap<String, Integer> numbers, Map<String, Long> counters)
+    LevelPages files, SortedMap<String, Integer> numbers, Map<String, Long> counters)
     implements RecordSource {
   public JournalFiles {
     numbers = new TreeMap<>(numbers);
@@ -53,7 +56,7 @@ public record JournalFiles(
           }
         });
     numbers.keySet().retainAll(counters.keySet());
-    return new JournalFiles(directory, numbers, counters);
+    return new JournalFiles(new LevelPages(directory), numbers, counters);
   }
 
   /** Reads Akka's number for each stream that this version knows. */
@@ -88,21 +91,47 @@ public record JournalFiles(
 
   @Override
   public void read(String stream, long from, Visitor visitor) {
+    OneForEach records = new OneForEach(visitor);
+    walk(stream, from, records);
+    records.flush();
+  }
+
+  @Override
+  public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+    walk(
+        stream,
+        1,
+        entry ->
+            entry.key().length == AkkaKey.BYTES
+                && entry
+                    .value()
+                    .flatMap(value -> SkimmedRecord.of(AkkaKey.of(entry.key()).sequence(), value))
+                    .filter(goesOn)
+                    .isPresent());
+  }
+
+  /** Like {@link #skim}, for a journal that its node is writing. */
+  public static void skim(Path directory, String stream, Predicate<SkimmedRecord> goesOn) {
+    try {
+      open(directory).skim(stream, goesOn);
+    } catch (DiskFailure skimmingIsOptional) {
+      // The reader goes on from here, and asks the node.
+    }
+  }
+
+  private void walk(String stream, long from, LevelEntries.Visitor visitor) {
     Integer number = numbers.get(stream);
     if (number != null) {
-      OneForEach records = new OneForEach(visitor);
       try {
-        LevelEntries.walk(
-            directory,
+        files.walk(
             new LevelEntries.Range(
                 AkkaKey.encodeRecordKey(number, from), AkkaKey.encodeRecordKey(number + 1, 0)),
-            records);
+            visitor);
       } catch (DiskFailure failure) {
         // The stream ends here, and the file check reports the damage. This call only rethrows a
         // refused opening.
         StoreDamage.of(failure);
       }
-      records.flush();
     }
   }
 

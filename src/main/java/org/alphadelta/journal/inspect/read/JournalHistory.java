@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
@@ -16,6 +17,7 @@ import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.journal.Streams;
 
 /**
@@ -154,6 +156,11 @@ public record JournalHistory(RecordSource own, RecordSource earlier) implements 
     holderOf(stream).read(stream, from, visitor);
   }
 
+  @Override
+  public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+    holderOf(stream).skim(stream, goesOn);
+  }
+
   private RecordSource holderOf(String stream) {
     return earlier.streams().contains(stream) ? earlier : own;
   }
@@ -183,6 +190,13 @@ public record JournalHistory(RecordSource own, RecordSource earlier) implements 
                   entry instanceof StoredEntry.Recorded(long sequence, JournalRecord record)
                       ? new StoredEntry.Recorded(sequence, record.asEarlier())
                       : entry));
+    }
+
+    @Override
+    public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+      long end = storedSequenceCounter(stream).orElse(0);
+      archived.skim(
+          Streams.storedName(stream), record -> record.sequence() <= end && goesOn.test(record));
     }
   }
 }

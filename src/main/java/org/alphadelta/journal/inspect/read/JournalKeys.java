@@ -17,6 +17,7 @@ import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.storage.leveldb.LevelFiles;
+import org.alphadelta.storage.leveldb.LevelPages;
 
 /**
  * Accounts for every key of a journal, without decoding its records. Entries may arrive in any
@@ -178,7 +179,7 @@ final class JournalKeys implements LevelFiles.Entries {
         highest.put(unique, valueOrZero(counters, number));
       }
     }
-    return new JournalFiles(journal, numbers, highest);
+    return new JournalFiles(new LevelPages(journal), numbers, highest);
   }
 
   private static long valueOrZero(Map<Integer, Stored<Long>> values, int number) {

@@ -6,9 +6,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.SkimmedRecord;
 
 /**
  * Supplies journal records for inspection. Records are streamed, because a journal may not fit in
@@ -28,6 +30,12 @@ public interface RecordSource {
    * has no entries.
    */
   void read(String stream, long from, Visitor visitor);
+
+  /**
+   * Skims a stream from its first record on, until {@code goesOn} returns false. It may end early,
+   * and visits nothing if this source could not do it faster than {@link #read}.
+   */
+  default void skim(String stream, Predicate<SkimmedRecord> goesOn) {}
 
   /**
    * Returns the highest sequence number of a stream according to the store's own counter, or empty
@@ -108,6 +116,16 @@ public interface RecordSource {
           entry -> {
             action.run();
             return visitor.visit(entry);
+          });
+    }
+
+    @Override
+    public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+      source.skim(
+          stream,
+          record -> {
+            action.run();
+            return goesOn.test(record);
           });
     }
   }

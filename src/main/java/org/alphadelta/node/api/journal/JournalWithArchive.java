@@ -1,6 +1,5 @@
 package org.alphadelta.node.api.journal;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +12,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.JournalFiles;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.runtime.Journaled;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * A running node's {@link JournalHistory}. The node does not need its archive, so only one thread
@@ -38,7 +41,7 @@ public final class JournalWithArchive implements JournalView {
   private static final int MAX_QUEUED = 256;
 
   private final JournalView own;
-  private final Path archived;
+  private final HomeLayout home;
   private final MonotonicClock clock;
 
   /** Its thread ends when it is idle, so it needs no shutdown. */
@@ -59,9 +62,9 @@ public final class JournalWithArchive implements JournalView {
     static final Earlier NONE = new Earlier(List.of(), JournalHistory.NOTHING);
   }
 
-  public JournalWithArchive(JournalView own, Path archived, MonotonicClock clock) {
+  public JournalWithArchive(JournalView own, HomeLayout home, MonotonicClock clock) {
     this.own = own;
-    this.archived = archived;
+    this.home = home;
     this.clock = clock;
     this.expiresNanos = clock.nanos();
   }
@@ -88,7 +91,7 @@ public final class JournalWithArchive implements JournalView {
 
   private CompletionStage<Earlier> open(List<HashChain> ends) {
     previousEnds = Optional.of(ends);
-    return JournalHistory.openEarlier(ends, archived, reader, PATIENCE)
+    return JournalHistory.openEarlier(ends, home.archive().journal(), reader, PATIENCE)
         .thenApply(records -> new Earlier(ends, records));
   }
 
@@ -112,6 +115,12 @@ public final class JournalWithArchive implements JournalView {
         .thenApplyAsync(found -> readIntact(found.records(), stream, from, limit), reader)
         .toCompletableFuture()
         .orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** The archive is not skimmed, because the caller's thread must not wait for that disk. */
+  @Override
+  public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+    JournalFiles.skim(home.journal(), stream, goesOn);
   }
 
   private static List<JournalRecord> readIntact(

@@ -8,11 +8,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.alphadelta.core.Hash;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalDamage;
+import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.explain.Story;
 import org.alphadelta.journal.inspect.read.Finding;
@@ -112,6 +114,12 @@ public final class LiveJournal implements ServedJournal {
       while (!page.isEmpty() && page.stream().allMatch(visitor::visit)) {
         page = readPage(stream, page.getLast().sequence() + 1, Timeline.PAGE);
       }
+    }
+
+    @Override
+    public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
+      long end = ends.getOrDefault(stream, HashChain.start(stream)).sequence();
+      journal.skim(stream, record -> record.sequence() <= end && goesOn.test(record));
     }
   }
 

@@ -2,6 +2,8 @@ package org.alphadelta.node.api.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +22,8 @@ import org.alphadelta.journal.inspect.read.Forgery;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.node.root.JournalView;
 import org.alphadelta.node.runtime.Journaled;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +32,13 @@ class JournalWithArchiveTest {
   private static final HashChain END = new HashChain("ratifier", 2, OLD.get(1).link());
 
   @TempDir private Path directory;
+  private Path archived;
   private final AtomicLong nanos = new AtomicLong();
+
+  @BeforeEach
+  void createArchive() throws IOException {
+    archived = Files.createDirectories(new HomeLayout(directory).archive().journal());
+  }
 
   /** A journal with only its first record. */
   private record Begun(JournalRecord first) implements JournalView {
@@ -56,7 +66,7 @@ class JournalWithArchiveTest {
   private JournalView history() {
     JournalRecord first =
         Histories.stream("node", List.of(new NodeEvent.JournalBegan(List.of(END)))).getFirst();
-    return new JournalWithArchive(new Begun(first), directory, nanos::get);
+    return new JournalWithArchive(new Begun(first), new HomeLayout(directory), nanos::get);
   }
 
   private static <T> T join(CompletionStage<T> read) {
@@ -68,7 +78,7 @@ class JournalWithArchiveTest {
     JournalView history = history();
     assertThat(join(history.readStreams())).containsExactly("node");
 
-    Forgery.write(directory, OLD);
+    Forgery.write(archived, OLD);
     nanos.addAndGet(Duration.ofMinutes(1).toNanos());
 
     assertThat(join(history.readStreams())).containsExactly("earlier.ratifier", "node");
@@ -79,7 +89,7 @@ class JournalWithArchiveTest {
 
   @Test
   void leavesOutAnAlteredRecordOfTheArchive() {
-    Forgery.write(directory, List.of(Records.with(OLD.get(0), "timeMillis", 5L), OLD.get(1)));
+    Forgery.write(archived, List.of(Records.with(OLD.get(0), "timeMillis", 5L), OLD.get(1)));
 
     assertThat(join(history().readRecords("earlier.ratifier", 1, 10)))
         .containsExactly(OLD.get(1).asEarlier());
@@ -87,10 +97,10 @@ class JournalWithArchiveTest {
 
   @Test
   void aDiskThatDoesNotAnswerCountsAsNoArchive() {
-    Forgery.write(directory, OLD);
+    Forgery.write(archived, OLD);
 
     assertThat(
-            JournalHistory.openEarlier(List.of(END), directory, stuck -> {}, Duration.ofMillis(1)))
+            JournalHistory.openEarlier(List.of(END), archived, stuck -> {}, Duration.ofMillis(1)))
         .succeedsWithin(Duration.ofSeconds(30))
         .isEqualTo(JournalHistory.NOTHING);
   }

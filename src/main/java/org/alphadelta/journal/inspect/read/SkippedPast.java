@@ -1,0 +1,98 @@
+package org.alphadelta.journal.inspect.read;
+
+import com.google.common.collect.Iterators;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.alphadelta.core.Bytes;
+import org.alphadelta.journal.EventId;
+import org.alphadelta.journal.SkimmedRecord;
+import org.alphadelta.journal.Streams;
+
+/**
+ * The beginning of a stream that a question about a later time need not decode. It is found by
+ * skimming each record and not by bisection, because a clock may have been set back.
+ *
+ * @param last the sequence number of the last skipped record, or 0
+ * @param landmarks the skipped records of the stream {@code node} that still matter afterwards: the
+ *     node's origin, its last start or stop, and the conditions that have not ended
+ */
+public record SkippedPast(String stream, long last, List<Long> landmarks) {
+  /** These records before the period are read too, because a start refers to those before it. */
+  private static final int LEAD_RECORDS = 32;
+
+  public SkippedPast {
+    landmarks = List.copyOf(landmarks);
+  }
+
+  /** Skips up to the first record that is dated {@code millis} or later, missing or unreadable. */
+  static SkippedPast before(long millis, RecordSource source, String stream) {
+    Search search = new Search(millis);
+    // The other streams are short, and their events may keep their times where skimming does not
+    // look.
+    if (millis > 0 && (Streams.is(stream, Streams.NODE) || Streams.isAudit(stream))) {
+      source.skim(stream, search);
+    }
+    long last = Math.max(0, search.passed - LEAD_RECORDS);
+    return new SkippedPast(
+        stream, last, search.landmarks().filter(one -> one <= last).sorted().toList());
+  }
+
+  /** Returns the landmarks, and then the rest of the stream. Both are read on demand. */
+  public Iterator<Timeline.Item> readRest(RecordSource source) {
+    return Iterators.concat(
+        landmarks.stream()
+            .flatMap(sequence -> source.find(new EventId(stream, sequence)).stream())
+            .map(entry -> Timeline.Item.of(stream, entry))
+            .iterator(),
+        Timeline.forwardFrom(source, Map.of(stream, last), Map.of()));
+  }
+
+  private static final class Search implements Predicate<SkimmedRecord> {
+    private final long beforeMillis;
+    private final List<Long> origins = new ArrayList<>();
+    private final Map<Bytes, List<Long>> openConditions = new HashMap<>();
+    private List<Long> lastStartOrStop = List.of();
+    private long passed;
+
+    private Search(long beforeMillis) {
+      this.beforeMillis = beforeMillis;
+    }
+
+    @Override
+    public boolean test(SkimmedRecord record) {
+      if (record.sequence() != passed + 1 || record.latestMillis() >= beforeMillis) {
+        return false;
+      }
+      passed++;
+      switch (record.manifest()) {
+        case "node.condition-started.1" ->
+            openConditions.put(record.topic(), new ArrayList<>(List.of(passed)));
+        case "node.condition-changed.1" ->
+            openConditions.getOrDefault(record.topic(), new ArrayList<>()).add(passed);
+        case "node.condition-ended.1" -> openConditions.remove(record.topic());
+        case "node.started.1", "node.stopped.1", "node.seat-taken.1", "node.seat-lost.1" -> {
+          openConditions.clear();
+          lastStartOrStop = List.of(passed);
+        }
+        case "node.journal-began.1",
+            "node.sign-state-created.1",
+            "node.accounts-inherited.1",
+            "node.accounts-inherited.2",
+            "node.info.restored.1" ->
+            origins.add(passed);
+        default -> {}
+      }
+      return true;
+    }
+
+    private Stream<Long> landmarks() {
+      return Stream.concat(Stream.of(origins, lastStartOrStop), openConditions.values().stream())
+          .flatMap(List::stream);
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package org.alphadelta.journal.inspect.explain;
+
+import static org.alphadelta.journal.inspect.explain.BadNight.millis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.journal.HomeEvent;
+import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.NodeEvent;
+import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.Histories;
+import org.alphadelta.journal.inspect.read.Forgery;
+import org.alphadelta.journal.inspect.read.Horizon;
+import org.alphadelta.journal.inspect.read.RecordSource;
+import org.alphadelta.journal.inspect.read.SkippedPast;
+import org.alphadelta.journal.inspect.read.StoppedJournal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A question about a recent time skips the past, and gets the answer of a whole reading. */
+class LongPastTest {
+  private static final long HOUR = 3_600;
+  private static final long DAY = 24 * HOUR;
+
+  @TempDir private Path directory;
+  private final BadNight night = BadNight.ofValidator(1);
+
+  private void addRoutine(long from, long until) {
+    for (long second = from; second < until; second += HOUR) {
+      night.condition("link-slow", second, second + 20);
+    }
+  }
+
+  private RecordSource store(List<JournalRecord> records) {
+    Forgery.write(directory, records.iterator());
+    return StoppedJournal.of(directory).source();
+  }
+
+  private static IncidentStory readSince(RecordSource source, long second) {
+    return IncidentStory.since(
+        millis(second),
+        horizon ->
+            List.of(
+                ObservedJournal.read(
+                    "", source, Histories.CODECS, Long.MAX_VALUE, new Horizon(horizon))));
+  }
+
+  private String assertTellsAllSince(RecordSource source, long second) {
+    List<String> told =
+        readSince(source, second).limitToPeriod(millis(second), Long.MAX_VALUE).toText();
+    assertThat(told)
+        .as("since second %s", second)
+        .isEqualTo(
+            IncidentStory.of(RecordSource.of(night.records()), Histories.CODECS, Long.MAX_VALUE)
+                .limitToPeriod(millis(second), Long.MAX_VALUE)
+                .toText());
+    return String.join("\n", told);
+  }
+
+  @Test
+  void decodesAndKeepsOnlyTheRecentEvents() {
+    addRoutine(HOUR, 30 * DAY);
+    RecordSource files = store(night.records());
+    AtomicLong decoded = new AtomicLong();
+    new Horizon(millis(29 * DAY))
+        .findPast(files, Streams.NODE)
+        .readRest(files)
+        .forEachRemaining(item -> decoded.incrementAndGet());
+
+    assertThat(decoded).hasValueBetween(48, 100);
+    assertTellsAllSince(files, 29 * DAY);
+    for (RecordSource source : List.of(files, RecordSource.of(night.records()))) {
+      assertThat(readSince(source, 29 * DAY).incidents()).hasSizeBetween(24, 30);
+    }
+  }
+
+  @Test
+  void tellsAConditionThatBeganLongBefore() {
+    night.at(1_800, started("disk-low", 1_800));
+    addRoutine(HOUR, 30 * DAY);
+
+    assertThat(assertTellsAllSince(store(night.records()), 29 * DAY)).contains("disk-low");
+  }
+
+  @Test
+  void forgetsAConditionOfAnEarlierRun() {
+    night.at(1_800, started("disk-low", 1_800)).starts(2_000, "1").starts(2_500, "1");
+    addRoutine(HOUR, 30 * DAY);
+
+    assertThat(assertTellsAllSince(store(night.records()), 29 * DAY)).doesNotContain("disk-low");
+  }
+
+  private static NodeEvent started(String code, long second) {
+    return new NodeEvent.ConditionStarted(
+        code, "data", millis(second), "why", List.of(), Optional.empty(), 0);
+  }
+
+  @Test
+  void countsAllHeightsOfAnOutageThatBeganLongBefore() {
+    addRoutine(HOUR, 20 * DAY);
+    for (long second = 20 * DAY + 60; second < 30 * DAY; second += HOUR) {
+      night.missed(ChainKind.ALPHA, second, second + HOUR - 1);
+    }
+
+    assertThat(assertTellsAllSince(store(night.records()), 29 * DAY))
+        .contains(10 * DAY + " heights");
+  }
+
+  @Test
+  void findsTheEventsFromBeforeTheClockWasSetBack() {
+    addRoutine(HOUR, 10 * DAY);
+    night.condition("disk-slow", 29 * DAY + 100, 29 * DAY + 200);
+    addRoutine(10 * DAY, 28 * DAY);
+
+    assertThat(assertTellsAllSince(store(night.records()), 29 * DAY)).contains("disk-slow");
+  }
+
+  @Test
+  void findsAnEventThatIsDatedAfterItsRecord() {
+    addRoutine(HOUR, 10 * DAY);
+    night.at(10 * DAY, started("disk-slow", 29 * DAY));
+    long sequence = night.records().size();
+    addRoutine(11 * DAY, 28 * DAY);
+
+    SkippedPast past = new Horizon(millis(29 * DAY)).findPast(store(night.records()), Streams.NODE);
+
+    assertThat(past.last()).isPositive().isLessThan(sequence);
+  }
+
+  @Test
+  void skipsNothingAfterAMissingRecord() {
+    addRoutine(HOUR, 30 * DAY);
+    List<JournalRecord> records = new ArrayList<>(night.records());
+    records.remove(100);
+
+    assertThat(new Horizon(millis(29 * DAY)).findPast(store(records), Streams.NODE).last())
+        .isLessThan(100);
+  }
+
+  @Test
+  void explainsAJoinFromItsLandmarks() {
+    addRoutine(HOUR, 10 * DAY);
+    night.at(
+        10 * DAY, new HomeEvent.Restored(millis(10 * DAY), "nightly", 1, List.of(), List.of()));
+    addRoutine(11 * DAY, 30 * DAY);
+    List<JournalRecord> records = new ArrayList<>(night.records());
+    records.addAll(Histories.stream("genesis", Histories.genesis()));
+
+    Story story = NodeStories.explainJoin(Optional.empty(), store(records), Histories.CODECS);
+
+    assertThat(story.toString()).contains("nightly");
+    assertThat(story)
+        .isEqualTo(
+            NodeStories.explainJoin(Optional.empty(), RecordSource.of(records), Histories.CODECS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  void tellsADrawnHistoryFromAnyTime(long seed) {
+    Random random = new Random(seed);
+    long second = 100;
+    while (second < 20 * DAY) {
+      long end = second + 1 + random.nextInt(random.nextInt(8) == 0 ? 9_000 : 60);
+      switch (random.nextInt(8)) {
+        case 0 -> night.at(second, new NodeEvent.NodeStopped(0, "told")).starts(end, "1");
+        case 1 -> night.starts(end, "1");
+        case 2 -> night.stall(second, end, 2);
+        case 3 -> night.absent(second, end);
+        case 4 -> night.missed(ChainKind.ALPHA, second, end);
+        case 5 -> night.condition("signer-away", second, end).missed(ChainKind.DELTA, second, end);
+        default -> night.condition("link-slow", second, end);
+      }
+      second = end + 31 + random.nextInt(4_000);
+    }
+    RecordSource files = store(night.records());
+
+    for (int i = 0; i < 8; i++) {
+      assertTellsAllSince(files, random.nextLong(20 * DAY));
+    }
+  }
+}
