@@ -44,8 +44,11 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.ClassIntrospector;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
@@ -261,6 +264,7 @@ public final class Json {
         StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build();
     return JsonMapper.builder(JsonFactory.builder().streamReadConstraints(limits).build())
         .addModule(values)
+        .annotationIntrospector(new RequiredPrimitives())
         .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
         .withConfigOverride(long.class, type -> type.setFormat(string))
         .withConfigOverride(Long.class, type -> type.setFormat(string))
@@ -271,6 +275,16 @@ public final class Json {
         .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
         .build();
+  }
+
+  /** Jackson refuses a null for a primitive, but would read a missing one as 0 or false. */
+  private static final class RequiredPrimitives extends JacksonAnnotationIntrospector {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public Boolean hasRequiredMarker(MapperConfig<?> config, AnnotatedMember member) {
+      return member.getRawType().isPrimitive();
+    }
   }
 
   private static <T> void registerAsString(

@@ -11,6 +11,7 @@ import org.alphadelta.core.chain.ChainKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.node.ObjectNode;
 
 class JsonTest {
@@ -20,6 +21,8 @@ class JsonTest {
       ChainKind chain,
       List<Bytes> parts,
       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> note) {}
+
+  record Primitives(int count, boolean remoteSigner, long height) {}
 
   private static final String TEXT =
       """
@@ -31,6 +34,16 @@ class JsonTest {
 
     assertThat(sample.lastHeight()).isEqualTo((1L << 53) + 1);
     assertThat(Json.write(sample).utf8()).isEqualTo(TEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"count", "remote_signer", "height"})
+  void aMissingNumberOrBooleanHasNoDefault(String field) {
+    ObjectNode json = Json.toTree(new Primitives(1, true, 2)).asObject().without(field);
+
+    assertThatThrownBy(() -> Json.read(json, Primitives.class))
+        .isInstanceOfSatisfying(
+            Json.MalformedException.class, e -> assertThat(e.field()).isEqualTo(field));
   }
 
   @ParameterizedTest(name = "{0}")
