@@ -212,7 +212,8 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
   private void serveRequest(PeerWork.Turn<PeerConnection.Received> turn) {
     PeerConnection connection = turn.work().connection();
     long begun = clock.nanos();
-    if (!requests.containsKey(connection)) { // it has closed while its request was queued
+    Deque<PeerConnection.Received> own = requests.get(connection);
+    if (own == null) { // it has closed while its request was queued
       queue.charge(turn, 0, begun);
       return;
     }
@@ -226,6 +227,20 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     long sending = turn.from() == PeerClass.UNTRUSTED ? limit.chargeNanos(this, bytes, now) : 0;
     queue.chargeAtLeast(turn, Math.max(0, now - begun - prepaid) + besides, sending, now);
     connection.send(new BlocksResponse(kind, blocks), getContext().getSelf(), new Sent(connection));
+    dropRepeats(own);
+  }
+
+  /**
+   * Lets the response to the first request also answer its repeats. A peer asks again when it has
+   * waited for 3 s. If each repeat got the same blocks, the peer would wait longer for the next
+   * ones, and so repeat more often, until it hardly advanced.
+   */
+  private static void dropRepeats(Deque<PeerConnection.Received> own) {
+    PeerConnection.Received served = own.removeFirst();
+    while (!own.isEmpty() && own.getFirst().message().equals(served.message())) {
+      own.removeFirst().acknowledge();
+    }
+    own.addFirst(served);
   }
 
   private List<Bytes> readBlocks(BlocksRequest request) {

@@ -106,7 +106,7 @@ class BlockServerTest extends ActorSystemTest {
   void readsNothingMoreForAPeerThatDoesNotTakeItsAnswer() {
     FakePeer silent = peer("does not read");
     for (int i = 0; i < 1000; i++) {
-      silent.says(request(1));
+      silent.says(request(1 + i));
     }
     Runnable first = silent.takesLater(BlocksResponse.class);
     rest();
@@ -231,6 +231,37 @@ class BlockServerTest extends ActorSystemTest {
         .isBetween(210, 245);
     assertThat(countResponses(4, Collections.nCopies(4, List.of("10.0.0.1"))))
         .allSatisfy(count -> assertThat(count).isBetween(52, 68));
+  }
+
+  /** Block sync asks again after 3 s, which is less than a wait under the limit can take. */
+  @Test
+  void oneResponseAnswersTheRepeatsOfARequestThatHasWaited() {
+    var kit =
+        BehaviorTestKit.create(
+            BlockServer.create(ChainKind.ALPHA, store, demand, limit, nanos::get));
+    TestInbox<Peer.Command> inbox = TestInbox.create();
+    PeerConnection peer = connectionFrom(inbox.getRef(), "10.0.0.1", "peer");
+    kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
+    for (long from : List.of(1L, 1L, 1L, 3L)) {
+      kit.run(new BlockServer.Event(new PeerConnection.Received(peer, request(from), 0, 0)));
+    }
+
+    List<List<CommittedBlock>> responses = new ArrayList<>();
+    int handled = 0;
+    while (kit.selfInbox().hasMessages()) {
+      rest();
+      kit.runOne();
+      for (Peer.Command command : inbox.getAllReceived()) {
+        handled += command instanceof Peer.Handled ? 1 : 0;
+        if (command instanceof Peer.Send send) {
+          responses.add(((BlocksResponse) send.frame().message()).decode().orThrow());
+          send.written().orElseThrow().run();
+        }
+      }
+    }
+
+    assertThat(responses).map(List::size).containsExactly(blocks(1).size(), blocks(3).size());
+    assertThat(handled).isEqualTo(4);
   }
 
   @Test
