@@ -3,6 +3,7 @@ package org.alphadelta.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -64,6 +65,16 @@ class JournalCommandsTest {
         .startsWith("{\"link\":\"")
         .contains(",\"sequence\":\"7\",\"stream\":\"governor\",\"time_millis\":\"1006\"}\n");
     assertThat(journal(OK, "diff", file, home).out()).endsWith("contradictions: 0\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void readsAnExportThatWindowsHasSaved(Charset charset) throws IOException {
+    String export = journal(OK, "export", "--home", home).out();
+    Path file = directory.resolve(charset + ".jsonl");
+    Files.writeString(file, "\uFEFF" + export.replace("\n", "\r\n"), charset);
+
+    assertThat(journal(OK, "export", "--file", file).out()).isEqualTo(export);
   }
 
   @Test

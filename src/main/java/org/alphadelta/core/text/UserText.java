@@ -60,14 +60,24 @@ public final class UserText {
     }
   }
 
+  /** Returns whether a regular file's byte order mark says UTF-16. */
+  public static boolean isUtf16(Path file) throws IOException {
+    try (BOMInputStream in = skipMark(Files.newInputStream(file))) {
+      return in.hasBOM(ByteOrderMark.UTF_16LE) || in.hasBOM(ByteOrderMark.UTF_16BE);
+    }
+  }
+
   /** Decodes a stream of any length. */
   public static Reader open(InputStream in) throws IOException {
-    BOMInputStream marked =
-        BOMInputStream.builder()
-            .setInputStream(in)
-            .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
-            .get();
+    BOMInputStream marked = skipMark(in);
     return new InputStreamReader(
         marked, Objects.requireNonNullElse(marked.getBOMCharsetName(), UTF_8.name()));
+  }
+
+  private static BOMInputStream skipMark(InputStream in) throws IOException {
+    return BOMInputStream.builder()
+        .setInputStream(in)
+        .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+        .get();
   }
 }

@@ -4,6 +4,8 @@ import static com.google.common.base.Strings.lenientFormat;
 
 import com.google.common.base.Suppliers;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
+import org.alphadelta.core.text.UserText;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
@@ -31,6 +34,7 @@ import org.alphadelta.journal.inspect.read.VerificationReport;
 import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.NameLookup;
 import org.alphadelta.operator.access.ProgressDisplay;
+import org.alphadelta.operator.access.ScratchFolder;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.storage.disk.HomeLayout;
 
@@ -223,12 +227,25 @@ public record Journal(
     if (dump.isPresent()) {
       return dump.get().toJournal();
     }
-    ExportFile export = ExportFile.open(file);
+    ExportFile export = ExportFile.open(file, toUtf8(file));
     if (export.streams().isEmpty() && !export.findings().isEmpty()) {
       throw OperatorError.usage(
-          file + " has no line of a journal. Give the output of 'adn journal export', in UTF-8.");
+          file + " has no line of a journal. Give the output of 'adn journal export'.");
     }
     return new Journal(export, export.findings(), Optional.empty(), false);
+  }
+
+  /** An export is read by byte offsets, so one that Windows has saved as UTF-16 needs a copy. */
+  private static Path toUtf8(Path file) throws IOException {
+    if (!Files.isRegularFile(file) || !UserText.isUtf16(file)) {
+      return file;
+    }
+    Path copy = ScratchFolder.createUntilExit().path().resolve("export.jsonl");
+    try (InputStream in = Files.newInputStream(file);
+        Writer out = Files.newBufferedWriter(copy)) {
+      UserText.open(in).transferTo(out);
+    }
+    return copy;
   }
 
   /**
