@@ -204,6 +204,20 @@ class TwoCommandsIT {
     assertThat(watched.exitCode()).as(watched.toString()).isEqualTo(ExitCode.NO);
   }
 
+  @Test
+  void aWatchNamesEveryOpenProposal() throws IOException {
+    List<LiveMember> members = start(2, SHORT_VOTE).members();
+    String first = proposeSoon(members.getFirst()).substring(0, 8);
+    String second = proposeSoon(members.getLast()).substring(0, 8);
+
+    Adn.Outcome watched = type(members.getFirst(), "upgrade status --watch");
+
+    assertThat(watched.exitCode()).as(watched.toString()).isEqualTo(ExitCode.NO);
+    List<String> lines = watched.err().lines().toList();
+    assertThat(String.join(" ", lines.subList(0, lines.size() - 1))).contains(first, second);
+    assertThat(lines.getLast()).contains(first, second);
+  }
+
   private static String proposeSoon(LiveMember node) {
     long activation = SHORT_VOTE.activationHeight(node.newestHeight());
     return json(node, "upgrade propose --yes --wait --activation-height %s", activation)

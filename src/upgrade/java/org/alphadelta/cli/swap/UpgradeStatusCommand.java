@@ -1,5 +1,7 @@
 package org.alphadelta.cli.swap;
 
+import static java.util.stream.Collectors.joining;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,8 +104,8 @@ final class UpgradeStatusCommand extends AdnCommand {
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
-    Optional<Hash> awaited = findOpenProposal(node.get());
-    awaited.ifPresent(
+    List<Hash> awaited = fetchOpenProposals(node.get());
+    awaited.forEach(
         open ->
             printNote(
                 "note: waiting for the decision on proposal "
@@ -116,7 +118,7 @@ final class UpgradeStatusCommand extends AdnCommand {
         json -> {
           boolean isDone = isDone(json, node.get());
           // This comes second, because a rejection makes an earlier upgrade count as done.
-          awaited.ifPresent(proposal -> requireNotFailed(proposal, node.get()));
+          requireNotFailed(awaited, node.get());
           describeIfLeftBehind(node.get())
               .ifPresent(
                   behind -> {
@@ -163,17 +165,23 @@ final class UpgradeStatusCommand extends AdnCommand {
         || (step.equals(UpgradeStep.COMPLETED.label()) && !mayUpgrade(fetchProposals(node)));
   }
 
-  /** Fails if a proposal has ended without an upgrade, and no rival is open or approved. */
-  private static void requireNotFailed(Hash proposal, NodeHttpClient node) {
-    List<ProposalJson> all = fetchProposals(node);
-    if (!mayUpgrade(all) && all.stream().anyMatch(one -> one.proposalId().equals(proposal))) {
+  /** Fails if the proposals have ended without an upgrade, and no rival is open or approved. */
+  private static void requireNotFailed(List<Hash> awaited, NodeHttpClient node) {
+    List<ProposalJson> all = awaited.isEmpty() ? List.of() : fetchProposals(node);
+    List<Hash> listed =
+        all.stream().map(ProposalJson::proposalId).filter(awaited::contains).toList();
+    if (!mayUpgrade(all) && !listed.isEmpty()) {
       throw OperatorError.no(
-          "Proposal "
-              + proposal.brief()
-              + " has ended without an upgrade. 'adn proposal show --votes "
-              + proposal.brief()
-              + "' says why.");
+          listed.stream().map(UpgradeStatusCommand::describeFailure).collect(joining(" ")));
     }
+  }
+
+  private static String describeFailure(Hash proposal) {
+    return "Proposal "
+        + proposal.brief()
+        + " has ended without an upgrade. 'adn proposal show --votes "
+        + proposal.brief()
+        + "' says why.";
   }
 
   private static boolean mayUpgrade(List<ProposalJson> all) {
@@ -230,11 +238,11 @@ final class UpgradeStatusCommand extends AdnCommand {
     }
   }
 
-  private static Optional<Hash> findOpenProposal(NodeHttpClient node) {
+  private static List<Hash> fetchOpenProposals(NodeHttpClient node) {
     return fetchProposals(node).stream()
         .filter(one -> one.status() == ProposalStatus.OPEN)
         .map(ProposalJson::proposalId)
-        .findFirst();
+        .toList();
   }
 
   private static List<ProposalJson> fetchProposals(NodeHttpClient node) {
