@@ -45,7 +45,7 @@ function layOut(upgrade) {
   const chain = (name, fork) => {
     if (!steps.some((step) => step.lane === name)) return { name, end: COLUMN.end, reached: COLUMN.end };
     const done = steps.filter((step) => step.lane === name && step.state === 'done');
-    const hasArrived = ['completed', 'joined', 'handed-over'].includes(upgrade.outline.stage);
+    const hasArrived = ['completed', 'joined', 'approved', 'handed-over'].includes(upgrade.outline.stage);
     const columns = done.map((step) => step.column);
     const reached = hasArrived ? COLUMN.end : Math.max(isOpen ? now : fork, ...columns);
     const branch = upgrade.stayers === 0 ? 'none' : isOpen ? 'pending' : 'done';

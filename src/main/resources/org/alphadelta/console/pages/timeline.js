@@ -13,7 +13,7 @@ const MAX_LISTED_FAILURES = 3;
 const FAILURES = ['rejected', 'withdrawn', 'lapsed'];
 const TONES = {
   blocked: 'bad', swapping: 'info', open: 'info', completed: 'good', 'handed-over': 'good',
-  joined: 'good', stayed: 'warning', rejected: 'bad',
+  joined: 'good', approved: 'good', stayed: 'warning', rejected: 'bad',
 };
 
 /** Opens the page. */

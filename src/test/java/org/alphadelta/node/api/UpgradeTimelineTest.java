@@ -133,6 +133,7 @@ class UpgradeTimelineTest {
     assertThat(timeline.at("/shown/sentence").asString())
         .contains("approved")
         .doesNotContain("node");
+    assertThat(timeline.findValuesAsString("stage")).containsExactly("approved", "approved");
     assertThat(awaitAnswer("/v1/journal/explain/{topic}").path("sentences").toString())
         .contains("retired");
   }

@@ -41,6 +41,8 @@ public final class UpgradeRecord {
     STAYED,
     /** The node got the new genesis from its peers, without a swap. */
     JOINED,
+    /** The node has the new chains, but the events that say how it came to them are missing. */
+    APPROVED,
     REJECTED,
     WITHDRAWN,
     LAPSED;
@@ -287,7 +289,7 @@ public final class UpgradeRecord {
           hasBegun()
               ? "This node has begun the upgrade, and has not completed it."
               : "This validator voted yes, but no step of its upgrade is recorded yet.";
-      case STAYED, OPEN, REJECTED, WITHDRAWN, LAPSED ->
+      case STAYED, APPROVED, OPEN, REJECTED, WITHDRAWN, LAPSED ->
           "This node stays on the source chain because it "
               + own.describe(id).orElse("cast no vote")
               + ".";

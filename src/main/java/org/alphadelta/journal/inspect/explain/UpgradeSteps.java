@@ -353,7 +353,7 @@ public final class UpgradeSteps {
         switch (upgrade.stage()) {
           case BLOCKED, SWAPPING -> isNext && !isOpen ? StepState.ACTIVE : StepState.PENDING;
           case OPEN -> StepState.PENDING;
-          case COMPLETED, HANDED_OVER, STAYED, JOINED, REJECTED, WITHDRAWN, LAPSED ->
+          case COMPLETED, HANDED_OVER, STAYED, JOINED, APPROVED, REJECTED, WITHDRAWN, LAPSED ->
               StepState.UNSEEN;
         };
     return new Step(

@@ -52,17 +52,18 @@ final class UpgradeTimelines {
     } else if (records.replacesRetired()) {
       warnings.add("Earlier steps are not shown, because " + JournalHistory.RETIRED + ".");
     }
+    boolean lacksEarlier = lacksArchive || records.replacesRetired();
     Optional<NodeStatus> status = journal.status();
     List<UpgradeRecord> all = records.newestFirst(journal.certificates());
     List<Hash> open = status.map(now -> now.assessment().openProposals()).orElse(List.of());
     return new TimelineJson(
         progress.state(),
         warnings,
-        Optional.of(Json.mapList(all, OutlineJson::of)),
+        Optional.of(Json.mapList(all, one -> outline(one, lacksEarlier))),
         all.stream()
             .filter(one -> one.id().hex().startsWith(digits.orElse("")))
             .min(byUrgency(all, open))
-            .map(one -> tell(one, status, lacksArchive || records.replacesRetired())));
+            .map(one -> tell(one, status, lacksEarlier)));
   }
 
   /**
@@ -95,6 +96,12 @@ final class UpgradeTimelines {
         .thenComparingLong(one -> isOpen.test(one) ? one.activationHeight().orElse(0L) : 0);
   }
 
+  /** A node whose swap is among the missing events only seems to have joined afterwards. */
+  private static OutlineJson outline(UpgradeRecord upgrade, boolean lacksEarlier) {
+    Stage stage = upgrade.stage();
+    return OutlineJson.of(upgrade, lacksEarlier && stage == Stage.JOINED ? Stage.APPROVED : stage);
+  }
+
   private static UpgradeStoryJson tell(
       UpgradeRecord upgrade, Optional<NodeStatus> status, boolean lacksEarlier) {
     long height =
@@ -104,14 +111,14 @@ final class UpgradeTimelines {
             .mapToLong(NodeStatus.ChainProgress::height)
             .findFirst()
             .orElse(0);
-    // A node whose swap is among the missing events only seems to have joined afterwards.
+    OutlineJson outline = outline(upgrade, lacksEarlier);
     String past =
-        lacksEarlier && upgrade.stage() == Stage.JOINED
+        outline.stage() == Stage.APPROVED
             ? "Proposal " + upgrade.id().brief() + " was approved."
             : upgrade.verdict().text()
                 + upgrade.describeDuration().map(one -> " " + one.text()).orElse("");
     return new UpgradeStoryJson(
-        OutlineJson.of(upgrade),
+        outline,
         upgrade.outcome(),
         upgrade.sourceHash(),
         upgrade.targetHash(),

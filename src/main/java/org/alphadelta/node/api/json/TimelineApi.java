@@ -27,8 +27,8 @@ public interface TimelineApi {
 
   /** A proposal. {@code source} and {@code target} are names such as "devnet g1". */
   record OutlineJson(Hash proposalId, UpgradeRecord.Stage stage, String source, String target) {
-    public static OutlineJson of(UpgradeRecord one) {
-      return new OutlineJson(one.id(), one.stage(), one.sourceName(), one.targetName());
+    public static OutlineJson of(UpgradeRecord one, UpgradeRecord.Stage stage) {
+      return new OutlineJson(one.id(), stage, one.sourceName(), one.targetName());
     }
   }
 
