@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "run",
     description = {
-      "Start a local network, take it through an upgrade, and check every step.",
+      "Run the demo upgrade: start a local network, upgrade it, and check every step.",
       "The run's summary.json and -o json have every check under a stable name.",
       "Exits with 3 if a check fails, or 4 if the run cannot tell, as on an overloaded machine.",
       "For other networks, give one of the scenarios mission-with-a-cluster, mission-with-a-signer and changing-validators to 'adn chaos run --on real'."

@@ -133,13 +133,13 @@ record Summary(double seconds, long seed, List<Check> checks, List<Node> nodes) 
             seed);
     table.row(
         switch (verdict()) {
-          case VALID -> "MISSION COMPLETE. All passed: " + measured;
+          case VALID -> "DEMO UPGRADE COMPLETE. All passed: " + measured;
           case UNKNOWN, NOT_CHECKED ->
-              "MISSION UNKNOWN. No violation was found, but the run could not judge "
+              "DEMO UPGRADE UNKNOWN. No violation was found, but the run could not judge "
                   + worst
                   + " of "
                   + measured;
-          case INVALID -> "MISSION FAILED: " + worst + " of " + measured;
+          case INVALID -> "DEMO UPGRADE FAILED: " + worst + " of " + measured;
         });
     if (verdict() == Verdict.UNKNOWN) {
       table.row("If this machine was busy, run it again when it is idle, or with --validators 4.");
