@@ -82,9 +82,9 @@ class LocalNetworkIT {
     }
   }
 
-  /** Returns the commands that the README shows with their output, from this heading on. */
-  private static List<String> readmeCommands(String heading) throws IOException {
-    return Files.readString(CHECKOUT.resolve("README.md"))
+  /** Returns the commands that a page shows with their output, from this heading on. */
+  private static List<String> readCommands(String page, String heading) throws IOException {
+    return Files.readString(CHECKOUT.resolve(page))
         .replace("\\\n", "")
         .lines()
         .dropWhile(line -> !line.equals(heading))
@@ -95,7 +95,7 @@ class LocalNetworkIT {
 
   @Test
   void theFirstExamplesOfTheReadmeWork() throws Exception {
-    List<String> readme = readmeCommands("# adn");
+    List<String> readme = readCommands("README.md", "# adn");
 
     assertThat(type(readme.get(0))).contains("VALID");
     assertThat(type(readme.get(1))).contains("ok  v4/equivocate-votes");
@@ -103,12 +103,12 @@ class LocalNetworkIT {
   }
 
   @Test
-  void theUpgradeOfTheReadmeWorks() throws Exception {
-    List<String> readme = readmeCommands("## Upgrade a network");
+  void theUpgradeOfTheTutorialWorks() throws Exception {
+    List<String> steps = readCommands("docs/tutorials/tutorial.md", "## 5. Upgrade by hand");
 
-    type(readme.get(0));
-    String id = valueOf("proposal", type(readme.get(1) + " --yes"));
-    int exit = start(readme.get(2).replaceFirst("vote \\w+", "vote " + id) + " --yes").waitFor();
+    type(steps.get(0));
+    String id = valueOf("proposal", type(steps.get(1) + " --yes"));
+    int exit = start(steps.get(2).replaceFirst("vote \\w+", "vote " + id) + " --yes").waitFor();
 
     assertThat(output()).contains("both rebuilt genesis blocks match");
     // The preflight stops a Yes in the dev build, which cannot run a testnet.
