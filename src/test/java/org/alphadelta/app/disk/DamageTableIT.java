@@ -43,13 +43,14 @@ import org.junit.jupiter.api.io.TempDir;
  * must refuse the home and name the file, or restore the file, unless it does not matter. The test
  * also records the verdict of {@code adn journal verify}.
  *
- * <p>The results must match the two tables in {@code docs/reference/damaged-files.md}. Run with
- * {@code -Dadn.docs.write=true} to regenerate them.
+ * <p>The results must match the two tables in {@code golden/damage-tables.txt}. Run with {@code
+ * -Dadn.docs.write=true} to regenerate them. {@code docs/reference/damaged-files.md} sums them up.
  */
 @NotInMainnetBuild
 class DamageTableIT {
   private static final Path TABLE =
-      Path.of(System.getProperty("adn.basedir", "."), "docs/reference/damaged-files.md");
+      Path.of(System.getProperty("adn.basedir", "."))
+          .resolve("src/test/resources/golden/damage-tables.txt");
   private static final int SAFETY_STOP = 10;
   private static final String LATEST = "/network/alpha/height/latest";
 
@@ -145,7 +146,7 @@ class DamageTableIT {
   /** Also checks the table rows that need a real node process for each cell. */
   @Test
   @Tag("full")
-  void theDocumentHasEveryRow() throws IOException {
+  void everyRowIsAsExpected() throws IOException {
     String tables = tables(kind -> true);
     if (Boolean.getBoolean("adn.docs.write")) {
       Iterator<MatchResult> fresh = MARKDOWN_TABLE.matcher(tables).results().iterator();
