@@ -19,27 +19,44 @@ markdown_extensions:
 
 # Every page of docs/ must be here, except those for contributors (see hooks.py). project/ stands for the top of the repository.
 nav:
-  - Start here: README.md
-  - Tutorials:
+  - Overview: README.md
+  - Start:
       - tutorials/tutorial.md
-      - tutorials/cluster.md
-  - Run a validator:
+      - tasks/local-network.md
+  - Concepts:
+      - concepts.md
+      - background/consensus.md
+      - background/joining.md
+      - background/trust.md
+      - reference/governance.md
+      - reference/glossary.md
+  - Run:
       - tasks/install.md
       - tasks/run-a-validator.md
       - tasks/remote-signer.md
       - tasks/sentries.md
+      - tutorials/cluster.md
       - tasks/run-a-clustered-validator.md
       - tasks/kubernetes.md
       - tasks/several-disks.md
       - tasks/run-behind-a-proxy.md
       - tasks/command-line.md
-  - Monitor and investigate:
+      - runbooks/restore.md
+      - runbooks/new-binary.md
+  - Govern:
+      - tasks/change-validators.md
+      - tasks/change-parameters.md
+      - tasks/upgrade-a-network.md
+      - tasks/rehearse-an-upgrade.md
+      - tasks/ipfs.md
+      - tasks/handover.md
+  - Watch:
       - monitoring/monitoring.md
       - monitoring/console.md
       - monitoring/reading-the-log.md
       - monitoring/reading-the-journal.md
       - monitoring/investigate-an-incident.md
-  - Runbooks:
+  - Repair:
       - runbooks/README.md
       - runbooks/stalled-chain.md
       - runbooks/not-signing.md
@@ -54,60 +71,41 @@ nav:
       - runbooks/keys.md
       - runbooks/nodes-disagree.md
       - runbooks/lost-quorum.md
-      - runbooks/restore.md
-      - runbooks/new-binary.md
-  - Govern a network:
-      - tasks/change-validators.md
-      - tasks/change-parameters.md
-      - tasks/upgrade-a-network.md
-      - tasks/rehearse-an-upgrade.md
-      - tasks/ipfs.md
-      - tasks/handover.md
-  - Wallets and exchanges:
+  - Pay and build:
       - tasks/send-credits.md
       - tasks/write-a-wallet.md
       - project/examples/wallet/README.md
-  - Test a network:
-      - tasks/local-network.md
+      - reference/rest.md
+  - Test:
       - tasks/chaos-testing.md
       - tasks/write-a-behaviour.md
       - tasks/extend-chaos.md
       - tasks/chaos-campaigns.md
-  - Reference:
-      - reference/glossary.md
-      - reference/commands.md
-      - A node:
-          - reference/configuration.md
-          - reference/home.md
-          - reference/exit-codes.md
-          - reference/limits.md
-          - reference/memory.md
-          - reference/connection-slots.md
-          - reference/damaged-files.md
-          - reference/formats.md
-      - Monitoring:
-          - reference/conditions.md
-          - reference/log-codes.md
-          - reference/metrics.md
-          - reference/journal-format.md
-      - HTTP:
-          - reference/rest.md
-          - reference/public-api.md
-          - reference/admin-api.md
-          - reference/events.md
-      - The chains:
-          - reference/governance.md
-          - reference/consensus-rules.md
-      - Chaos tests:
-          - reference/chaos-scenarios.md
-          - reference/chaos-catalogue.md
-          - reference/chaos-limits.md
-  - Understand the design:
-      - background/consensus.md
-      - background/joining.md
-      - background/trust.md
+      - reference/chaos-scenarios.md
+      - reference/chaos-limits.md
+  - Limits and figures:
       - background/security-model.md
       - background/performance.md
+      - reference/limits.md
+      - reference/memory.md
+      - reference/connection-slots.md
+      - reference/formats.md
+      - reference/home.md
+      - reference/exit-codes.md
+  - Reference:
+      - reference/commands.md
+      - reference/configuration.md
+      - reference/conditions.md
+      - reference/log-codes.md
+      - reference/metrics.md
+      - reference/public-api.md
+      - reference/admin-api.md
+      - reference/events.md
+      - reference/chaos-catalogue.md
+  - Internals:
+      - reference/consensus-rules.md
+      - reference/journal-format.md
+      - reference/damaged-files.md
       - project/spec/README.md
   - The project:
       - project/README.md

@@ -80,13 +80,18 @@ class SearchTest(unittest.TestCase):
         "http://127.0.0.1:4180/v1/node/status?pretty": "/v1/node/status",
         "swap-blocked: parameters-missing": "parameters-missing",
         "adn.p2p.max-peers = 8": "adn.p2p.max-peers"}
+    # Words of the field that adn does not use itself, and the page that must come first.
+    SYNONYMS = {
+        "failover": "tasks/run-a-clustered-validator.html",
+        "high availability": "tasks/run-a-clustered-validator.html",
+        "chain halted": "runbooks/stalled-chain.html"}
     TASKS = ("vote", "backup")
     CONTRIBUTORS = ("Jetty serves the HTTP ports", "map for code reviewers")
 
     @classmethod
     def setUpClass(cls):
         cls.names = list_names()
-        typed = [*cls.PASTED, *cls.TASKS, *cls.CONTRIBUTORS]
+        typed = [*cls.PASTED, *cls.SYNONYMS, *cls.TASKS, *cls.CONTRIBUTORS]
         checks = Path(__file__).with_name("search_checks.js").read_text()
         script = f"<script>const TYPED = {json.dumps(typed)}, NAMES = {json.dumps(list(cls.names))};\n{checks}</script>"
         with tempfile.TemporaryDirectory() as folder:
@@ -107,6 +112,11 @@ class SearchTest(unittest.TestCase):
         for query, shown in self.PASTED.items():
             with self.subTest(query):
                 self.assertIn(shown, self.report["typed"][query][0]["text"])
+
+    def test_a_word_of_the_field_leads_to_its_page_first(self):
+        for query, page in self.SYNONYMS.items():
+            with self.subTest(query):
+                self.assertEqual(self.report["typed"][query][0]["page"].partition("#")[0], page)
 
     def test_a_common_word_leads_to_a_task_first(self):
         for query in self.TASKS:

@@ -55,7 +55,8 @@
         const inHeading = headingPatterns.every((pattern) => pattern.test(section.title));
         const folder = FOLDERS.findIndex((pattern) => pattern.test(section.location));
         const mentions = section.content.split(terms[0]).length;
-        return { section, rank: [weight, ...(inHeading ? [1, folder, -section.title.length] : [0, hasPhrase, folder]), mentions] };
+        const headingRank = [1, folder, section.title.toLowerCase().includes(query), -section.title.length];
+        return { section, rank: [weight, ...(inHeading ? headingRank : [0, hasPhrase, folder]), mentions] };
       })
       .sort(compare)
       .map(({ section }) => section);
