@@ -397,7 +397,7 @@ public final class Mempool extends AbstractOnMessageBehavior<Mempool.Command> {
     timing.onBlockCommitted(false);
     gathering = gathering.filter(g -> g.height() >= next.height());
     pool.onBlockCommitted(state, next, advanced.included());
-    timing.observeLoad(advanced.included().size(), pool.size());
+    timing.observeLoad(advanced.included().size(), pool.size(), next.committee().size());
     pool.admitWaiting();
     announceFresh();
   }

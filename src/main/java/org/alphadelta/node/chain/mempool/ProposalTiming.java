@@ -25,6 +25,13 @@ final class ProposalTiming {
    */
   private static final Duration MAX_SKIPPED = Duration.ofMinutes(1);
 
+  /**
+   * A block's fixed cost grows with the committee, and so many transactions for each member make it
+   * small. Waiting for more would leave cores idle: signatures are verified on all of them, a block
+   * is executed on one, and the two overlap only if some transactions are left for the next block.
+   */
+  static final int ENOUGH_PER_VALIDATOR = 256;
+
   private final MonotonicClock clock;
   private Duration emptyBlockInterval;
   private long advancedAtMillis;
@@ -35,7 +42,8 @@ final class ProposalTiming {
   /**
    * Under load, the proposer waits briefly until this many transactions are pending before it
    * builds a block. The value is the last block's transaction count plus the number of transactions
-   * that stayed pending. It is 0 (no wait) if the last block had at most one transaction.
+   * that stayed pending, up to a limit. It is 0 (no wait) if the last block had at most one
+   * transaction.
    */
   private int expected;
 
@@ -64,10 +72,10 @@ final class ProposalTiming {
   }
 
   /** The last block has taken {@code included} transactions, and {@code left} stay pending. */
-  void observeLoad(int included, int left) {
+  void observeLoad(int included, int left, int validators) {
     // Do not linger after a block with a single transaction. A lone client sends nothing more
     // until its pending transaction is included.
-    expected = included > 1 ? included + left : 0;
+    expected = included > 1 ? Math.min(included + left, ENOUGH_PER_VALIDATOR * validators) : 0;
   }
 
   /**
