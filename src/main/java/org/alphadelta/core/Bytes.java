@@ -52,6 +52,11 @@ public final class Bytes implements Comparable<Bytes> {
     return content[index];
   }
 
+  /** Returns the eight bytes from {@code index} on, big endian. */
+  public long longAt(int index) {
+    return ByteBuffer.wrap(content).getLong(index);
+  }
+
   public byte[] toArray() {
     return content.clone();
   }

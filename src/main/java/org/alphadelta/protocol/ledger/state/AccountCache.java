@@ -52,11 +52,7 @@ final class AccountCache {
     }
 
     private static long word(PublicKey owner, int index) {
-      long word = 0;
-      for (int i = 0; i < Long.BYTES; i++) {
-        word = (word << Byte.SIZE) | (owner.bytes().at(index * Long.BYTES + i) & 0xFFL);
-      }
-      return word;
+      return owner.bytes().longAt(index * Long.BYTES);
     }
   }
 
