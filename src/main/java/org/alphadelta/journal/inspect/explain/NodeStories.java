@@ -1,14 +1,10 @@
 package org.alphadelta.journal.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
-import static com.google.common.collect.Streams.stream;
 
 import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Iterators;
 import com.google.common.collect.Multiset;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +12,10 @@ import java.util.Optional;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.HomeEvent;
-import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
 import org.alphadelta.journal.Streams;
 import org.alphadelta.journal.inspect.read.EventJson;
@@ -49,13 +42,14 @@ public final class NodeStories {
    */
   public static Story explainJoin(Optional<Hash> alpha, RecordSource source, EventCodecs codecs) {
     Story.Draft draft = new Story.Draft(codecs);
-    readJoinRecords(source)
-        .forEachRemaining(
-            record -> {
-              if (!(codecs.decode(record) instanceof EventReading.Known known)) {
-                return;
-              }
-              Canonical event = known.event();
+    List<String> streams =
+        source.streams().stream()
+            .filter(name -> Streams.is(name, Streams.GENESIS) || Streams.is(name, Streams.NODE))
+            .toList();
+    Timeline.skippingPast(source, streams, Horizon.atTheEnd())
+        .forEachEvent(
+            codecs,
+            (record, event) -> {
               if (event instanceof GenesisEvent genesis
                   && alpha.filter(hash -> !hash.equals(genesis.pair().alpha())).isEmpty()) {
                 draft.addSentence(record);
@@ -70,25 +64,6 @@ public final class NodeStories {
               }
             });
     return draft.toStory();
-  }
-
-  /** Of the stream {@code node}, a join needs only landmarks. */
-  private static Iterator<JournalRecord> readJoinRecords(RecordSource source) {
-    List<Iterator<Timeline.Item>> parts = new ArrayList<>();
-    for (String stream : source.streams()) {
-      if (Streams.is(stream, Streams.GENESIS)) {
-        parts.add(Timeline.of(source, List.of(stream)));
-      } else if (Streams.is(stream, Streams.NODE)) {
-        parts.add(new Horizon(Long.MAX_VALUE).findPast(source, stream).readRest(source));
-      }
-    }
-    return Iterators.mergeSorted(
-        parts.stream()
-            .map(part -> stream(part).flatMap(item -> item.asRecord().stream()).iterator())
-            .toList(),
-        Comparator.comparing((JournalRecord record) -> !Streams.isEarlier(record.stream()))
-            .thenComparingLong(JournalRecord::timeMillis)
-            .thenComparing(JournalRecord::stream));
   }
 
   private static String describeAttesters(

@@ -342,7 +342,7 @@ public final class ObservedJournal {
       if (older == 0 && source.streams().contains(earlier)) {
         readSkipping(source, earlier, countEventsToSkip(source, earlier, maxEvents));
         // The first record only links the two.
-        Iterator<Timeline.Item> own = horizon.findPast(source, Streams.NODE).readRest(source);
+        Iterator<Timeline.Item> own = Timeline.skippingPast(source, List.of(Streams.NODE), horizon);
         Iterators.advance(own, 1);
         own.forEachRemaining(this::readItem);
       } else {
@@ -372,7 +372,7 @@ public final class ObservedJournal {
         Timeline.forwardFrom(source, Map.of(stream, older), Map.of())
             .forEachRemaining(this::readItem);
       } else {
-        horizon.findPast(source, stream).readRest(source).forEachRemaining(this::readItem);
+        Timeline.skippingPast(source, List.of(stream), horizon).forEachRemaining(this::readItem);
       }
     }
 

@@ -77,7 +77,7 @@ public final class ProposalStory {
   /** Returns the id of the proposal that the journal mentions last, if any. */
   static Optional<Hash> findNewestProposal(RecordSource source) {
     return findLastId(
-        Timeline.recordsWithoutAudit(source)
+        Timeline.recordsWithSubjects(source)
             .flatMap(
                 record -> record.correlation().filter(Correlation::isAboutAProposal).stream()));
   }
@@ -88,7 +88,7 @@ public final class ProposalStory {
    */
   static Optional<Hash> findNewestUpgrade(RecordSource source) {
     return findLastId(
-        Timeline.recordsWithoutAudit(source)
+        Timeline.recordsWithSubjects(source)
             .flatMap(
                 record ->
                     record

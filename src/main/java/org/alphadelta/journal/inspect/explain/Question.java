@@ -108,7 +108,7 @@ public record Question(Topic topic, Optional<String> id) {
       return Optional.of(Hash.ofHex(digits));
     }
     List<Hash> found =
-        Timeline.recordsWithoutAudit(source)
+        Timeline.recordsWithSubjects(source)
             .flatMap(record -> record.correlation().stream())
             .map(Correlation::id)
             .filter(hash -> hash.hex().startsWith(digits))

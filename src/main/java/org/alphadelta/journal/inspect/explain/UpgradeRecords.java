@@ -11,6 +11,7 @@ import org.alphadelta.journal.EventCodecs;
 import org.alphadelta.journal.EventReading;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.Streams;
+import org.alphadelta.journal.inspect.read.Horizon;
 import org.alphadelta.journal.inspect.read.JournalHistory;
 import org.alphadelta.journal.inspect.read.OwnVotes;
 import org.alphadelta.journal.inspect.read.RecordSource;
@@ -36,7 +37,8 @@ public final class UpgradeRecords {
 
   public static UpgradeRecords read(RecordSource source, EventCodecs codecs) {
     UpgradeRecords all = new UpgradeRecords(JournalHistory.replacesRetired(source));
-    Timeline.withoutAudit(source).forEachRemaining(item -> all.add(item, codecs));
+    Timeline.skippingPast(source, Streams.withoutAudit(source.streams()), Horizon.atTheEnd())
+        .forEachRemaining(item -> all.add(item, codecs));
     return all;
   }
 

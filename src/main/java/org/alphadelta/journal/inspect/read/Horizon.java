@@ -13,6 +13,13 @@ public final class Horizon {
     this.millis = millis;
   }
 
+  /**
+   * Returns the horizon of a reader that needs nothing but landmarks from the stream {@code node}.
+   */
+  public static Horizon atTheEnd() {
+    return new Horizon(Long.MAX_VALUE);
+  }
+
   public long millis() {
     return millis;
   }

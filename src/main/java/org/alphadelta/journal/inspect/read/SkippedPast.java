@@ -1,15 +1,12 @@
 package org.alphadelta.journal.inspect.read;
 
-import com.google.common.collect.Iterators;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.journal.EventId;
 import org.alphadelta.journal.SkimmedRecord;
 import org.alphadelta.journal.Streams;
 
@@ -21,7 +18,7 @@ import org.alphadelta.journal.Streams;
  * @param landmarks the skipped records of the stream {@code node} that still matter afterwards: the
  *     node's origin, its last start or stop, and the conditions that have not ended
  */
-public record SkippedPast(String stream, long last, List<Long> landmarks) {
+public record SkippedPast(long last, List<Long> landmarks) {
   /** These records before the period are read too, because a start refers to those before it. */
   private static final int LEAD_RECORDS = 32;
 
@@ -38,18 +35,7 @@ public record SkippedPast(String stream, long last, List<Long> landmarks) {
       source.skim(stream, search);
     }
     long last = Math.max(0, search.passed - LEAD_RECORDS);
-    return new SkippedPast(
-        stream, last, search.landmarks().filter(one -> one <= last).sorted().toList());
-  }
-
-  /** Returns the landmarks, and then the rest of the stream. Both are read on demand. */
-  public Iterator<Timeline.Item> readRest(RecordSource source) {
-    return Iterators.concat(
-        landmarks.stream()
-            .flatMap(sequence -> source.find(new EventId(stream, sequence)).stream())
-            .map(entry -> Timeline.Item.of(stream, entry))
-            .iterator(),
-        Timeline.forwardFrom(source, Map.of(stream, last), Map.of()));
+    return new SkippedPast(last, search.landmarks().filter(one -> one <= last).sorted().toList());
   }
 
   private static final class Search implements Predicate<SkimmedRecord> {

@@ -130,6 +130,33 @@ public final class Timeline implements Iterator<Timeline.Item> {
             .toList());
   }
 
+  /** Like {@link #of}, but reads only the landmarks of what lies before a horizon. */
+  public static Timeline skippingPast(RecordSource source, List<String> streams, Horizon horizon) {
+    Timeline timeline =
+        forwardFrom(
+            source,
+            Maps.toMap(streams, stream -> horizon.findPast(source, stream).last()),
+            Map.of());
+    for (Cursor cursor : timeline.open) {
+      for (long sequence : horizon.findPast(source, cursor.stream).landmarks()) {
+        source
+            .find(new EventId(cursor.stream, sequence))
+            .ifPresent(entry -> cursor.items.add(Item.of(cursor.stream, entry)));
+      }
+    }
+    return timeline;
+  }
+
+  /** Returns the records that may be about a proposal, a change or a genesis, oldest first. */
+  public static Stream<JournalRecord> recordsWithSubjects(RecordSource source) {
+    return of(
+            source,
+            Streams.withoutAudit(source.streams()).stream()
+                .filter(stream -> !Streams.is(stream, Streams.NODE))
+                .toList())
+        .records();
+  }
+
   /** Reads all streams but the audit, oldest first. */
   public static Timeline withoutAudit(RecordSource source) {
     return of(source, Streams.withoutAudit(source.streams()));
@@ -202,7 +229,11 @@ public final class Timeline implements Iterator<Timeline.Item> {
       throw new NoSuchElementException();
     }
     Item item = nextCursor().items.remove();
-    position.put(item.at().stream(), isForward ? item.last() : item.at().sequence() - 1);
+    if (isForward) {
+      position.merge(item.at().stream(), item.last(), Math::max); // a landmark lies behind it
+    } else {
+      position.put(item.at().stream(), item.at().sequence() - 1);
+    }
     return item;
   }
 

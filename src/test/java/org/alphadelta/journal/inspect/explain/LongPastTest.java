@@ -20,6 +20,7 @@ import org.alphadelta.journal.inspect.read.Horizon;
 import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.SkippedPast;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
+import org.alphadelta.journal.inspect.read.Timeline;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,9 +71,7 @@ class LongPastTest {
     addRoutine(HOUR, 30 * DAY);
     RecordSource files = store(night.records());
     AtomicLong decoded = new AtomicLong();
-    new Horizon(millis(29 * DAY))
-        .findPast(files, Streams.NODE)
-        .readRest(files)
+    Timeline.skippingPast(files, List.of(Streams.NODE), new Horizon(millis(29 * DAY)))
         .forEachRemaining(item -> decoded.incrementAndGet());
 
     assertThat(decoded).hasValueBetween(48, 100);
