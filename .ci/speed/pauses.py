@@ -1,17 +1,14 @@
-#!/usr/bin/python3
-"""Measure how long Delta pauses in an upgrade, with this checkout and an earlier one in turn.
+"""How long Delta pauses in an upgrade.
 
 Four validators have the default timing, apart from a short voting period. In a swap, the first proposer of the new chains
-stays behind. In a handover, all go on to mainnet. It needs an idle machine, and takes about 7 minutes for each repeat.
+stays behind. In a handover, all go on to mainnet.
 """
 
 from __future__ import annotations
 
-import argparse
 import contextlib
 import json
 import os
-import statistics
 import subprocess
 import tempfile
 import time
@@ -20,7 +17,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-ROOT = Path(__file__).resolve().parent.parent
+from builds import Build, Figure, Plan, in_turn
+
 NODES = range(4)
 PEER_PORT, REST_PORT = 24130, 24180
 PATIENCE_SECONDS = 300
@@ -83,23 +81,18 @@ def measure(checkout: Path, case: str, folder: Path) -> float:
     raise AssertionError("unreachable")
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("baseline", type=Path, help="a checkout of the earlier release")
-    parser.add_argument("--repeats", type=int, default=3)
-    given = parser.parse_args()
-    checkouts = [given.baseline.resolve(), ROOT]
-    for checkout in checkouts:
-        subprocess.run([checkout / "adn", "version"], env=os.environ | {"ADN_BUILD": "mainnet"}, check=True)
-    for case in CASES:
-        pauses: dict[Path, list[float]] = {checkout: [] for checkout in checkouts}
-        for checkout in given.repeats * checkouts:
-            with tempfile.TemporaryDirectory() as folder:
-                pauses[checkout].append(measure(checkout, case, Path(folder)))
-            print(f"{case}, {checkout}: {pauses[checkout][-1]:.1f} s", flush=True)
-        old, new = (statistics.median(pauses[checkout]) for checkout in checkouts)
-        print(f"{case}: {old:.1f} s before, and {new:.1f} s now, a ratio of {new / old:.2f}", flush=True)
+def compare_case(case: str, builds: list[Build], plan: Plan) -> Iterator[Figure]:
+    for build in in_turn(builds, plan):
+        with tempfile.TemporaryDirectory() as folder:
+            yield Figure(case, build.side, measure(build.checkout, case, Path(folder)))
 
 
-if __name__ == "__main__":
-    main()
+def compare_swaps(builds: list[Build], plan: Plan) -> Iterator[Figure]:
+    return compare_case("swap", builds, plan)
+
+
+def compare_handovers(builds: list[Build], plan: Plan) -> Iterator[Figure]:
+    """A package has an AOT cache for its mainnet build too."""
+    for build in builds:
+        subprocess.run([build.checkout / "adn", "bench", "train"], env=os.environ | {"ADN_BUILD": "mainnet"}, check=True)
+    return compare_case("handover", builds, plan)
