@@ -53,10 +53,8 @@ final class Entry {
     List<String> command = new ArrayList<>();
     command.add(INSTALLATION + "/runtime/bin/java");
     boolean signer = Collections.indexOfSubList(arguments, List.of("signer", "serve")) == 0;
-    String kind = arguments.indexOf("backup") == 0 ? "command|bulk" : "command";
-    if (String.join(" ", arguments).matches("(?s)(journal|genesis|account export|debug dump) .*")) {
-      kind = "command|any-size";
-    }
+    String bulk = "(?s)(backup|journal|genesis (create|import)|account export|debug dump) .*";
+    String kind = String.join(" ", arguments).matches(bulk) ? "command|bulk" : "command";
     command.addAll(options("all|" + (node || signer ? "node" : kind)));
     if (node
         && !arguments.contains("--check")

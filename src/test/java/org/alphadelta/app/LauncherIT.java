@@ -125,6 +125,28 @@ class LauncherIT {
     assertThat(log).content().containsPattern(" NewSize += " + (mib << 20) + " ");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "journal verify --home small, 1",
+    "journal verify --home large, 4",
+    "journal verify --home=large, 4",
+    "journal verify --file large/journal/000005.sst, 4",
+    "account export --home large, 1",
+    "status --home large, 1"
+  })
+  void onlyALargeInputGetsTheOptimizingCompiler(String command, int tier) throws Exception {
+    for (String home : List.of("small", "large")) {
+      Path journal = Files.createDirectories(directory.resolve(home).resolve("journal"));
+      Files.write(journal.resolve("000005.sst"), new byte[home.equals("large") ? 3 << 20 : 1]);
+    }
+    Path log = directory.resolve("log");
+    ProcessBuilder builder = new ProcessBuilder((installed() + " " + command).split(" ")).directory(directory.toFile());
+
+    assertThat(start(builder, log, "-Xshare:auto -XX:+PrintFlagsFinal -version").waitFor()).isZero();
+
+    assertThat(log).content().containsPattern(" TieredStopAtLevel += " + tier + " ");
+  }
+
   /** The jar carries the pages that the console serves. */
   @Test
   void aCheckoutIsBuiltAgainAfterAPageHasChanged() throws Exception {
