@@ -14,12 +14,15 @@ import org.alphadelta.core.Bytes;
  * @param latestMillis neither the record nor its event is dated later
  * @param topic the event's first two fields as they are encoded. For a condition, those are its
  *     code and its subject.
+ * @param height for the start of a condition, the height that it names, or 0
  */
-public record SkimmedRecord(long sequence, String manifest, long latestMillis, Bytes topic) {
+public record SkimmedRecord(
+    long sequence, String manifest, long latestMillis, Bytes topic, long height) {
   private static final int MANIFEST = 4;
   private static final int PAYLOAD = 5;
   private static final int TIME = 6;
   private static final int LAST_FIELD_OF_TOPIC = 2;
+  private static final int HEIGHT_OF_CONDITION = 6;
 
   /** A larger number in an event is no time, but a height that stands for "never", or an amount. */
   private static final long MAX_MILLIS = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
@@ -41,6 +44,7 @@ public record SkimmedRecord(long sequence, String manifest, long latestMillis, B
     CodedInputStream in = CodedInputStream.newInstance(record);
     String manifest = "";
     long latest = 0;
+    long height = 0;
     int topicStart = 0;
     int topicEnd = 0;
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
@@ -52,7 +56,11 @@ public record SkimmedRecord(long sequence, String manifest, long latestMillis, B
           topicStart = in.getTotalBytesRead();
           topicEnd = topicStart;
           for (int field = in.readTag(); field != 0; field = in.readTag()) {
-            latest = Math.max(latest, readPossibleTime(in, field));
+            long number = readNumber(in, field);
+            latest = Math.max(latest, number <= MAX_MILLIS ? number : 0);
+            if (WireFormat.getTagFieldNumber(field) == HEIGHT_OF_CONDITION) {
+              height = number;
+            }
             if (WireFormat.getTagFieldNumber(field) <= LAST_FIELD_OF_TOPIC) {
               topicEnd = in.getTotalBytesRead();
             }
@@ -63,15 +71,15 @@ public record SkimmedRecord(long sequence, String manifest, long latestMillis, B
       }
     }
     return new SkimmedRecord(
-        sequence, manifest, latest, Bytes.copyOfRange(record, topicStart, topicEnd));
+        sequence, manifest, latest, Bytes.copyOfRange(record, topicStart, topicEnd), height);
   }
 
-  private static long readPossibleTime(CodedInputStream in, int tag) throws IOException {
+  /** Returns 0 for a field of another type. */
+  private static long readNumber(CodedInputStream in, int tag) throws IOException {
     if (WireFormat.getTagWireType(tag) != WireFormat.WIRETYPE_VARINT) {
       in.skipField(tag);
       return 0;
     }
-    long number = in.readInt64();
-    return number <= MAX_MILLIS ? number : 0;
+    return in.readInt64();
   }
 }

@@ -63,6 +63,9 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
       if (horizon == 0 || cut.isEmpty()) {
         return story;
       }
+      if (story.journals.stream().anyMatch(ObservedJournal::hasReadLongPast)) {
+        return of(readFrom.apply(0)); // each further step would cost as much
+      }
       // At least doubling the lead keeps the work in proportion to the incident's length.
       horizon = Math.max(0, Math.min(cut.getAsLong() - LEAD_MILLIS, 2 * horizon - sinceMillis));
     }

@@ -128,6 +128,7 @@ public final class ObservedJournal {
   private Optional<Address> validator = Optional.empty();
   private long beginsMillis;
   private long endsMillis;
+  private long readBeforeHorizon;
 
   private ObservedJournal(String origin, EventCodecs codecs, boolean knowsMisses, Horizon horizon) {
     this.horizon = horizon;
@@ -191,6 +192,11 @@ public final class ObservedJournal {
   /** Returns when the node made the last record that was read, or 0. */
   long endsMillis() {
     return endsMillis;
+  }
+
+  /** Returns whether the source could not skip its past, as an export or another's node cannot. */
+  boolean hasReadLongPast() {
+    return readBeforeHorizon > Timeline.PAGE;
   }
 
   Observation unrecordedPeriod(long from, long until, String why, List<EventId> events) {
@@ -411,6 +417,7 @@ public final class ObservedJournal {
           && known.event() instanceof NodeEvent event) {
         JournalRecord record = item.asRecord().orElseThrow();
         Entry entry = new Entry(item.at(), record, known.sentence(), codecs.occurredMillis(record));
+        readBeforeHorizon += record.timeMillis() < horizon.millis() ? 1 : 0;
         closeUnreadPeriodAsUnrecorded(entry.millis());
 
         validator = ownValidatorIn(event).or(() -> validator);

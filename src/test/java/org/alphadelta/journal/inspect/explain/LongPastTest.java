@@ -114,6 +114,52 @@ class LongPastTest {
   }
 
   @Test
+  void readsAJournalThatCannotBeSkimmedAtMostTwice() {
+    for (long second = 60; second < 30 * DAY; second += HOUR) {
+      night.missed(ChainKind.ALPHA, second, second + HOUR - 1);
+    }
+    RecordSource export = RecordSource.of(night.records());
+    AtomicLong readings = new AtomicLong();
+
+    IncidentStory story =
+        IncidentStory.since(
+            millis(29 * DAY),
+            horizon -> {
+              readings.incrementAndGet();
+              return List.of(
+                  ObservedJournal.read(
+                      "", export, Histories.CODECS, Long.MAX_VALUE, new Horizon(horizon)));
+            });
+
+    assertThat(story.summary()).contains(30 * DAY + " heights");
+    assertThat(readings).hasValue(2);
+  }
+
+  @Test
+  void datesAStallByItsFirstReportBeforeALongStop() {
+    night.stallsAtHeight(600, 7);
+    addRoutine(HOUR, 2 * DAY);
+    night
+        .at(2 * DAY, new NodeEvent.NodeStopped(0, "told"))
+        .starts(29 * DAY, "1")
+        .at(29 * DAY, new NodeEvent.ConditionEnded("chain-stalled", "alpha g0", Optional.empty()))
+        .stallsAtHeight(29 * DAY + 60, 7);
+
+    assertTellsAllSince(store(night.records()), 29 * DAY + HOUR);
+  }
+
+  @Test
+  void forgetsAStallThatHasEnded() {
+    night
+        .stallsAtHeight(600, 7)
+        .at(700, new NodeEvent.ConditionEnded("chain-stalled", "alpha g0", Optional.of(100_000L)));
+    addRoutine(HOUR, 30 * DAY);
+    RecordSource files = store(night.records());
+
+    assertThat(readSince(files, 29 * DAY).incidents()).noneMatch(Incident::hasStall);
+  }
+
+  @Test
   void findsTheEventsFromBeforeTheClockWasSetBack() {
     addRoutine(HOUR, 10 * DAY);
     night.condition("disk-slow", 29 * DAY + 100, 29 * DAY + 200);
