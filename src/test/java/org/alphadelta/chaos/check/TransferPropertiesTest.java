@@ -38,7 +38,7 @@ class TransferPropertiesTest {
 
   private void grow(int blocks) {
     for (int i = 0; i < blocks; i++) {
-      run.grow(ALPHA, 1);
+      run.decide(ALPHA, run.nextBy("v2", ALPHA)); // v1 gets no block of its own
       run.pass(1_000);
     }
   }
@@ -153,7 +153,12 @@ class TransferPropertiesTest {
     "expiry, NOT_CHECKED",
     "rival, NOT_CHECKED",
     "fault, NOT_CHECKED",
-    "restart, NOT_CHECKED"
+    "past fault, INVALID",
+    "fault elsewhere, INVALID",
+    "behaviour, INVALID",
+    "restart, INVALID",
+    "lost disk, NOT_CHECKED",
+    "drop, NOT_CHECKED"
   })
   void anAcceptedTransferBecomesFinalUnlessSomethingIntervenes(String cause, Verdict verdict) {
     SignedTransaction sent = send(transfer(0, 1, 1, cause.equals("expiry") ? 5 : 0), "");
@@ -163,11 +168,92 @@ class TransferPropertiesTest {
       case "block" -> run.decide(ALPHA, run.next(ALPHA, sent));
       case "rival" -> run.decide(ALPHA, run.next(ALPHA, transfer(0, 2, 1, 0)));
       case "fault" -> run.add(new Event.RuleStarted("drop"));
+      case "past fault" -> {
+        run.add(new Event.RuleStarted("drop"));
+        run.add(new Event.RuleEnded("drop"));
+      }
+      case "fault elsewhere" -> {
+        run.withFault("pause", "v4");
+        run.add(new Event.RuleStarted("pause"));
+      }
+      case "behaviour" -> {
+        run.withBehaviour("mute", "v4");
+        run.add(new Event.RuleStarted("mute"));
+      }
       case "restart" -> run.add(new Event.NodeStarted("v1"));
+      case "lost disk" -> run.add(new Event.NodeRebuilt("v1"));
+      case "drop" -> tell(Reply.DROPPED, "expired", 3);
       default -> {}
     }
     grow(64);
     assertThat(run.verdict("transfers-final")).isEqualTo(verdict);
+  }
+
+  /** It is v1's turn at height 4. */
+  @ParameterizedTest
+  @CsvSource({"v1, true, true", "v1, false, false", "v2, true, false"})
+  void aValidatorMustProposeWhatItHadAcceptedBefore(
+      String proposer, boolean isBuiltLater, boolean isViolation) {
+    SignedTransaction other = run.transaction("v3", 0, new TransferPublic(key("v2"), 1));
+    Event request = new Event.ClientRequested(100, "v3", ALPHA, other);
+    run.add(new Event.RuleStarted("drop"));
+    if (!isBuiltLater) {
+      run.add(request);
+    }
+    send(transfer(0, 1, 1, 0), "");
+    if (isBuiltLater) {
+      run.add(request);
+    }
+    run.add(new Event.ClientInformed(100, Reply.REFUSED, "", OptionalLong.empty()));
+    run.decide(ALPHA, run.nextBy("v4", ALPHA, other));
+    run.decide(ALPHA, run.nextBy(proposer, ALPHA));
+
+    assertThat(run.violated().contains("transfers-final")).isEqualTo(isViolation);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false", "6, true"})
+  void aValidatorThatSwallowsAllTransfersFailsAtItsNextTurn(int blocks, boolean isViolation) {
+    send(transfer(0, 1, 1, 0), "");
+    for (int i = 0; i < blocks; i++) {
+      run.decide(ALPHA, run.nextBy("v1", ALPHA));
+    }
+
+    assertThat(run.violated().contains("transfers-final")).isEqualTo(isViolation);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INVALID", "false, NOT_CHECKED"})
+  void aQueuedTransferIsOwedOnceItsPredecessorIsFinal(boolean isPredecessor, Verdict verdict) {
+    SignedTransaction first = send(transfer(0, 1, 1, 0), "");
+    send(transfer(1, 1, 1, 0), "");
+    run.decide(ALPHA, run.next(ALPHA, isPredecessor ? first : transfer(0, 2, 1, 0)));
+    grow(64);
+
+    assertThat(run.verdict("transfers-final")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "KILLED, 0, false, true",
+    "POWER_LOSS, 4, false, false",
+    "POWER_LOSS, 7, false, true",
+    "POWER_LOSS, 7, true, false"
+  })
+  void aRestartMayLoseOnlyTheLastSecondsBeforeAPowerCut(
+      Event.StopCause cause, int seconds, boolean diskHangs, boolean isViolation) {
+    run.withFault("hung-disk", "v1");
+    run.add(new Event.RuleStarted(diskHangs ? "hung-disk" : "drop"));
+    send(transfer(0, 1, 1, 0), "");
+    for (int i = 0; i < seconds; i++) {
+      run.pass(1_000);
+      run.add(new Event.HealthReported("v1", List.of()));
+    }
+    run.add(new Event.NodeStopped("v1", cause, ""));
+    run.add(new Event.NodeStarted("v1"));
+    tell(Reply.UNKNOWN, "", 2);
+
+    assertThat(run.violated().contains("true-answers")).isEqualTo(isViolation);
   }
 
   @ParameterizedTest

@@ -107,6 +107,22 @@ public final class ActiveFaults {
     return haveEnded ? OptionalLong.of(disturbedMillis) : OptionalLong.empty();
   }
 
+  /** Returns whether a fault is on that aims at this machine, or at another part of its node. */
+  boolean isOnAt(String machine) {
+    return faultsOn.stream()
+        .flatMap(id -> findVictim(id).stream())
+        .anyMatch(victim -> scenario.nodeOf(victim).equals(scenario.nodeOf(machine)));
+  }
+
+  /** Returns whether a fault is on that aims at no single machine, as those of the network do. */
+  boolean isOnAtNetwork() {
+    return faultsOn.stream().anyMatch(id -> findVictim(id).isEmpty());
+  }
+
+  private Optional<String> findVictim(String id) {
+    return Optional.ofNullable(rules.get(id)).flatMap(Rule::node);
+  }
+
   /** Returns whether a fault was on, or the machine was overloaded, at this time or later. */
   boolean wasOnSince(long millis) {
     return !faultsOn.isEmpty() || lastMillis >= millis;

@@ -90,6 +90,17 @@ public final class Liveness {
         && findLastingExcuse(List.of(machine)).isEmpty();
   }
 
+  /**
+   * Returns whether nothing keeps the messages of a machine from an honest quorum now. Faults of
+   * other machines and Byzantine nodes may be at work.
+   */
+  public boolean canReachQuorum(String machine) {
+    return !run.faults().isOnAtNetwork()
+        && !run.faults().isOnAt(machine)
+        && !run.faults().wasOverloadedSince(run.millis() - PATIENCE.toMillis())
+        && findLastingExcuse(List.of(machine)).isEmpty();
+  }
+
   private boolean isMeantToRun(String machine) {
     if (!run.scenario().hasOperations()) {
       return run.isRunning(machine);

@@ -132,6 +132,23 @@ public final class PropertyFindings {
     }
   }
 
+  /**
+   * Reports a debt that has missed a bound of its own, which holds beside faults too.
+   *
+   * @param proof follows the debt's clause, such as "although it has proposed block 7"
+   */
+  public void reportMissedBound(Debt debt, String proof) {
+    addIfNew(
+        violations,
+        new Result.Finding(
+            "%s %s, %s.".formatted(debt.node(), debt.clause(), proof),
+            List.of(debt.node()),
+            List.of(),
+            debt.place().map(Debt.Place::chain),
+            debt.place().stream().mapToLong(Debt.Place::height).findFirst(),
+            run.entryIndex()));
+  }
+
   public void reportOverdue(Debt debt) {
     String sentence =
         "%s %s, although the faults had been over for %s."

@@ -49,6 +49,7 @@ public final class RunFacts {
   private final FindingEvidence evidence = new FindingEvidence(this);
   private final Map<ChainName, ObservedChain> chains = new EnumMap<>(ChainName.class);
   private final TransferFacts transfers = new TransferFacts(this);
+  private final Custody custody = new Custody(this);
   private final Map<ObservedChain, Books> books = new HashMap<>();
   private final Map<String, PublicKey> honest = new LinkedHashMap<>();
   private final Set<PublicKey> honestKeys = new HashSet<>();
@@ -108,6 +109,10 @@ public final class RunFacts {
 
   public TransferFacts transfers() {
     return transfers;
+  }
+
+  public Custody custody() {
+    return custody;
   }
 
   /** Returns the checker's own accounts of a chain, once those of its genesis are known. */
@@ -348,6 +353,7 @@ public final class RunFacts {
     faults.onEvent(next.event(), millis);
     payments.onEvent(next.event(), this);
     transfers.onEvent(next.event());
+    custody.onEvent(next.event());
     News news = new News(new ArrayList<>(), new ArrayList<>());
     switch (next.event()) {
       case Event.MessageSent e -> onMessageSent(e.transmission(), news);

@@ -40,6 +40,7 @@ public final class TransferFacts {
 
     Optional<Reply> admission = Optional.empty();
     public long answerEntry = Long.MAX_VALUE;
+    long answerMillis = Long.MAX_VALUE;
 
     /** Whether its node has served a block that holds it. */
     public boolean isServed;
@@ -97,6 +98,7 @@ public final class TransferFacts {
                   request -> {
                     request.admission = Optional.of(e.reply());
                     request.answerEntry = run.entryIndex();
+                    request.answerMillis = run.millis();
                   });
       case Event.ClientAnswered e ->
           findRequest(e.id()).ifPresent(request -> request.isServed = e.finalAt().isPresent());

@@ -42,7 +42,8 @@ import org.alphadelta.protocol.ledger.transaction.SignedTransaction;
  *
  * <p>Sending a transfer to another node would hide a node that loses it or never passes it on. So
  * some clients are <em>patient</em>: they stay with the node that has accepted their transfer, for
- * as long as it says that the transfer is pending.
+ * as long as it says that the transfer is pending. After a restart, a node is asked about all that
+ * it had accepted.
  */
 public final class Clients implements AutoCloseable {
   private static final long TICK_MILLIS = 20;
@@ -103,6 +104,10 @@ public final class Clients implements AutoCloseable {
   private final Table<Server, Long, SignedTransaction> undecided = HashBasedTable.create();
 
   private final Map<ChainName, Long> prunedHeights = new EnumMap<>(ChainName.class);
+
+  /** The holders of undecided requests that have started again, and stored no block since. */
+  private final Set<Server> restarted = new HashSet<>();
+
   private final Set<Server> probed = new HashSet<>();
   private final ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor();
   private OptionalLong finishingMillis = OptionalLong.empty();
@@ -275,6 +280,8 @@ public final class Clients implements AutoCloseable {
             .map(Map.Entry::getKey)
             .findFirst();
     if (accepted.isPresent()
+        && nodes.get(holder.node()).isUp()
+        && !restarted.contains(holder)
         && keys.indexOf(one.transfer.transaction().sender()) % PATIENT_EVERY == 0) {
       markSent(one, holder);
       askWhetherPending(holder, accepted.get(), one.transfer);
@@ -295,10 +302,9 @@ public final class Clients implements AutoCloseable {
         });
   }
 
-  /** No block may ever decide the requests that were open when a node left their chain. */
-  private void askAboutAllUndecided(Server left) {
-    new LinkedHashMap<>(undecided.row(left))
-        .forEach((id, transfer) -> askWhetherPending(left, id, transfer));
+  private void askAboutAllUndecided(Server holder) {
+    new LinkedHashMap<>(undecided.row(holder))
+        .forEach((id, transfer) -> askWhetherPending(holder, id, transfer));
   }
 
   private void resend(Open one, Server server) {
@@ -364,6 +370,11 @@ public final class Clients implements AutoCloseable {
   }
 
   private void onEvent(Event event) {
+    if (event instanceof Event.NodeStarted started) {
+      undecided.rowKeySet().stream()
+          .filter(server -> server.node().equals(started.node()))
+          .forEach(restarted::add);
+    }
     if (event instanceof Event.BlockStored stored
         && !senders.isShutdown()
         && facts.books(stored.chain()).isPresent()) {
@@ -376,6 +387,10 @@ public final class Clients implements AutoCloseable {
                     one.getKey().chain() == stored.chain()
                         && dropLeadingInvalid(one.getKey(), one.getValue()));
       }
+      if (!nodes.get(stored.node()).isUp()) {
+        return;
+      }
+      // No block may ever decide the requests that were open when a node left their chain.
       stored
           .chain()
           .previous()
@@ -385,10 +400,10 @@ public final class Clients implements AutoCloseable {
       undecided
           .row(server)
           .entrySet()
-          .removeIf(
-              one ->
-                  !nodes.get(server.node()).isUp()
-                      || recordOutcomeIfDecided(server, one.getKey(), one.getValue(), height));
+          .removeIf(one -> recordOutcomeIfDecided(server, one.getKey(), one.getValue(), height));
+      if (restarted.remove(server)) {
+        askAboutAllUndecided(server);
+      }
     }
   }
 

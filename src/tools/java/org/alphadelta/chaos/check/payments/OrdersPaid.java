@@ -1,8 +1,6 @@
 package org.alphadelta.chaos.check.payments;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.alphadelta.chaos.check.Debt;
 import org.alphadelta.chaos.check.NamedProperty;
 import org.alphadelta.chaos.check.PaymentFacts.Order;
@@ -20,9 +18,6 @@ import org.alphadelta.protocol.genesis.GenesisParameters;
  * accounts excuses a machine that runs the newest chains.
  */
 public final class OrdersPaid extends NamedProperty {
-  /** When each machine last lost its data, on the history's clock. */
-  private final Map<String, Long> lossMillis = new HashMap<>();
-
   public OrdersPaid() {
     super(
         Kind.LIVENESS,
@@ -52,14 +47,8 @@ public final class OrdersPaid extends NamedProperty {
 
   @Override
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
-    switch (event) {
-      case Event.OrderAccepted e -> findings.checked();
-      case Event.NodeRebuilt e -> lossMillis.put(e.node(), run.millis());
-      case Event.DiskDamaged e -> lossMillis.put(e.node(), run.millis());
-      // A move leaves the old disk behind.
-      case Event.CommandEnded e when e.command().equals("backup restore") ->
-          lossMillis.put(e.node(), run.millis());
-      default -> {}
+    if (event instanceof Event.OrderAccepted) {
+      findings.checked();
     }
   }
 
@@ -80,9 +69,9 @@ public final class OrdersPaid extends NamedProperty {
             .formatted(order.command().id(), order.transaction().brief()));
   }
 
-  private boolean isOwed(Order order, RunFacts run) {
+  private static boolean isOwed(Order order, RunFacts run) {
     PairName newest = run.operations().stage().pair();
-    return lossMillis.getOrDefault(order.node(), -1L) < order.command().startMillis()
+    return run.custody().keepsSynced(order.node(), order.command().startMillis())
         && run.operations().pairOf(order.node()) == newest
         && run.has(ChainName.of(newest, ChainKind.ALPHA))
         && carriesOrders(order.pair(), newest, run);

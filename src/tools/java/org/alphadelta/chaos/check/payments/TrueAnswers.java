@@ -19,6 +19,7 @@ import org.alphadelta.chaos.check.PropertyFindings;
 import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.check.TransferFacts;
 import org.alphadelta.chaos.check.TransferFacts.Request;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.ClientInformed.Reply;
 import org.alphadelta.chaos.scenario.Defaults;
@@ -55,7 +56,7 @@ public final class TrueAnswers extends NamedProperty {
   public TrueAnswers() {
     super(
         "true-answers",
-        "An honest node accepts no invalid transfer, forgets no accepted one, refuses or drops a transfer only for a true reason, and names the block of a final one.");
+        "An honest node accepts no invalid transfer, forgets no accepted one even in a restart, refuses or drops a transfer only for a true reason, and names the block of a final one.");
   }
 
   @Override
@@ -64,11 +65,7 @@ public final class TrueAnswers extends NamedProperty {
     if (event instanceof Event.ClientInformed told && told.height().isPresent()) {
       facts
           .findRequest(told.id())
-          .filter(
-              one ->
-                  run.isHonest(one.sent.node())
-                      && !run.hadDiskDamage(one.sent.node())
-                      && facts.hasNoNodeRestartSince(one))
+          .filter(one -> !run.hadDiskDamage(one.sent.node()) && run.custody().keeps(one))
           // A status that overtakes the submission may be that of an earlier one.
           .filter(one -> told.reply() == Reply.REFUSED || one.wasAnswered(Reply.ACCEPTED))
           .map(
@@ -140,11 +137,12 @@ public final class TrueAnswers extends NamedProperty {
       case PENDING -> !claim.wasServed();
       case UNKNOWN ->
           run.transfers().isFinal(request)
-              && (!claim.wasServed()
+              ? !claim.wasServed()
                   || run.scenario()
                       .deployment()
                       .pruned()
-                      .contains(run.scenario().nodeOf(request.sent.node())));
+                      .contains(run.scenario().nodeOf(request.sent.node()))
+              : views.anyMatch(View::mayHaveForgottenDrop);
       case INCLUDED, AFTER_SPLIT ->
           books.heightOf(request.transaction().id()).equals(Optional.of(claim.height()))
               && books.isAfterSplit(claim.height()) == (claim.told().reply() == Reply.AFTER_SPLIT);
@@ -248,13 +246,31 @@ public final class TrueAnswers extends NamedProperty {
                 .anyMatch(
                     one ->
                         one.transaction().equals(transaction())
-                            && claim.millis() - one.millis > LEAST_LIFETIME_MILLIS);
+                            && (claim.millis() - one.millis > LEAST_LIFETIME_MILLIS
+                                || mayHaveMisjudgedDowntime(one)));
         case "mempool-full" ->
             !run.scenario().byzantine().isEmpty()
                 || run.scenario().transfersPerSecond() > LIGHT_LOAD
                 || !run.scenario().workload().equals(Defaults.WORKLOAD);
         default -> defects().stream().map(Defect::label).anyMatch(reason::equals);
       };
+    }
+
+    /**
+     * A mempool syncs only while a transfer waits, so a power cut may take an early drop with it. A
+     * node that starts after an upgrade does not open the mempools of the chains that it has left.
+     */
+    boolean mayHaveForgottenDrop() {
+      Request request = claim.request();
+      return (run.custody().hadPowerCutSince(request) && !defects().isEmpty())
+          || (!run.transfers().hasNoNodeRestartSince(request)
+              && run.alphaOf(request.sent.chain()).upgradeSplitHeight().isPresent());
+    }
+
+    /** Over a restart, the wall clock counts a transfer's lifetime. */
+    private boolean mayHaveMisjudgedDowntime(Request request) {
+      return !run.transfers().hasNoNodeRestartSince(request)
+          && run.hasFaultRule(request.sent.node(), HostFault.CLOCK_JUMP.label());
     }
 
     /** A pending transfer keeps the fee for a new account reserved when another one creates it. */
