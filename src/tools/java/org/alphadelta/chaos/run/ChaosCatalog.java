@@ -30,6 +30,7 @@ import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.chaos.search.EngineRunner;
 import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.supervisor.NetworkRun;
+import org.alphadelta.chaos.workload.HotAccounts;
 import org.alphadelta.chaos.workload.Mixed;
 import org.alphadelta.chaos.workload.NewAccounts;
 import org.alphadelta.chaos.workload.Workload;
@@ -171,7 +172,8 @@ public record ChaosCatalog(
 
   private Stream<Workload> newWorkloads() {
     return Stream.concat(
-        Stream.of(new Mixed(), new NewAccounts()), workloads.stream().map(Supplier::get));
+        Stream.of(new Mixed(), new NewAccounts(), new HotAccounts()),
+        workloads.stream().map(Supplier::get));
   }
 
   /**

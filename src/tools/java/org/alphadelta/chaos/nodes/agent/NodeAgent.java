@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
@@ -67,8 +68,8 @@ public final class NodeAgent implements AutoCloseable {
   }
 
   /**
-   * Leaves out the expectations and the user's operations, which may name classes that the node
-   * does not know.
+   * Leaves out the expectations, the workload and the user's operations, which may name classes
+   * that the node does not know.
    */
   private static String formatScenario(Scenario all) {
     return ScenarioWriter.write(
@@ -76,6 +77,7 @@ public final class NodeAgent implements AutoCloseable {
             all,
             d -> {
               d.expect = Scenario.Expectations.NONE;
+              d.workload = Defaults.WORKLOAD;
               d.operations =
                   d.operations.stream()
                       .map(one -> one.isBuiltIn() ? one : OperationCall.of("wait", Arguments.NONE))
