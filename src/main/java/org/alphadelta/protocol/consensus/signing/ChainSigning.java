@@ -209,6 +209,7 @@ public final class ChainSigning {
    */
   public void followSibling(String sibling, OwnMessage message) {
     lead.follow(sibling, message);
+    gaps.recordPossibleVote(message.position().height());
     signed = true;
     messages.add(message);
   }

@@ -32,6 +32,9 @@ public final class VoteGaps {
 
   private long voted;
 
+  /** What {@link #voted} was before it last rose. */
+  private long votedBefore;
+
   /** A raised watermark hides which heights below it were signed. */
   private long hidden;
 
@@ -47,10 +50,14 @@ public final class VoteGaps {
     this.hasSiblings = hasSiblings;
   }
 
-  /** Takes the watermarks just before and just after one request of a machine with siblings. */
+  /**
+   * Takes the watermarks just before and just after one request of a machine with siblings. The
+   * first is read by a request of its own, so a sibling may have voted between the two.
+   */
   void onWatermarkJumped(Position from, Position to) {
-    if (from.height() + 1 < to.height()) {
-      untaken.add(new Gap(from.height() + 1, to.height() - 1, true));
+    long first = Math.max(from.height(), voted < to.height() ? voted : votedBefore) + 1;
+    if (first < to.height()) {
+      untaken.add(new Gap(first, to.height() - 1, true));
     }
   }
 
@@ -80,6 +87,7 @@ public final class VoteGaps {
   /** Takes evidence of a signature that another process may have obtained. */
   void recordPossibleVote(long height) {
     if (height > voted) {
+      votedBefore = voted;
       voted = height;
       withdrawOpenGap();
     }

@@ -23,6 +23,23 @@ class VoteGapsTest {
   private static final SignRecord FRESH =
       SignRecord.initial(Pairs.testnet(4).id().chain(ChainKind.ALPHA), new ValidatorId(v(1)));
 
+  @ParameterizedTest
+  @CsvSource({"0, 0, 5", "5, 0, 6", "5, 8, 6", "7, 8, 0"})
+  void leavesOutTheHeightsAtWhichASiblingHasVotedSinceTheWatermarkWasRead(
+      long heard, long heardLater, long firstMissed) {
+    VoteGaps gaps = new VoteGaps(/* hasSiblings= */ true);
+    gaps.recordPossibleVote(heard);
+    gaps.recordPossibleVote(heardLater);
+
+    gaps.onWatermarkJumped(vote(4).position(), vote(8).position());
+
+    assertThat(gaps.poll())
+        .isEqualTo(
+            firstMissed == 0
+                ? Optional.empty()
+                : Optional.of(new VoteGaps.Gap(firstMissed, 7, true)));
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
