@@ -48,22 +48,23 @@ class SeededCheckBugsTest {
    */
   private static final List<Hint> HINTS =
       List.of(
-          new Hint("TRANSFERS_.*|.*_MINTS|.*_ACCEPTED|WHOLE_.*", "busy-ledger power-cuts payments"),
+          new Hint(
+              "TRANSFERS_.*|.*_MINTS|.*_ACCEPTED|WHOLE_.*", "hot-accounts power-cuts payments"),
           new Hint(
               "VOTES_LEFT_OUT|NEW_CHAINS_.*",
               "upgrade-with-power-cuts remote-signer cluster-upgrade"),
           new Hint("ABSENT_SIGNER_.*|WORKING_VALIDATORS_.*", "alarms sentries"),
-          new Hint("NEW_GENESIS_.*|MAINNET_.*", "to-mainnet two-upgrades cluster-upgrade"),
+          new Hint("NEW_GENESIS_.*|MAINNET_.*", "to-mainnet cluster-upgrade"),
           new Hint("SIGNATURE_.*|SIGNING_.*", "power-cuts locks signer-power-cuts"),
           new Hint(
               "(BLOCKS|JOURNAL|JOURNAL_DIRECTORY)_NOT_SYNCED",
               "power-cuts backups cluster-upgrade"),
-          new Hint("RECOVERY_.*|RESTORE_.*|BACKUP_.*", "backups two-upgrades cluster-runbooks"),
+          new Hint("RECOVERY_.*|RESTORE_.*|BACKUP_.*", "backups cluster-runbooks"),
           new Hint("JOURNAL_.*_SIGNER", "alarms remote-signer signer-power-cuts"),
           new Hint("JOURNAL_.*", "missed-heights power-cuts"),
-          new Hint("SHARED_.*", "etcd-faults cluster-faults"),
+          new Hint("SHARED_.*", "etcd-faults cluster-races"),
           new Hint("UPGRADE_SURVIVES_.*", "stale-copies refusals"),
-          new Hint("REMOVED_KEY_.*", "retired-keys retired-quorum committee"),
+          new Hint("REMOVED_KEY_.*", "retired-keys committee"),
           new Hint(".*", "committee refusals retired-keys"));
 
   private record Hint(String bugs, String scenarios) {}
@@ -120,6 +121,7 @@ class SeededCheckBugsTest {
             .flatMap(hint -> Stream.of(hint.scenarios().split(" ")))
             .map(CheckSet::find);
     return Stream.concat(likely, CheckSet.all().stream())
+        .filter(scenario -> CheckSet.findSearch(scenario).isEmpty()) // Edits reach no engine.
         .distinct()
         .limit(Integer.getInteger("check-bugs.scenarios", Integer.MAX_VALUE))
         .toList();

@@ -9,14 +9,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.alphadelta.chaos.check.NamedProperty;
+import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.PropertyFindings;
+import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.history.Event;
+import org.alphadelta.chaos.run.Batch;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.CheckSet;
+import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
@@ -84,6 +93,37 @@ class CheckCommandTest {
             "late",
             "not run")
         .doesNotContain(" ok ");
+  }
+
+  @Test
+  @Tag("slow")
+  void aFailureThatASearchFindsRunsInPlaceOfItsFile() throws IOException {
+    ScenarioSource source = new ScenarioSource("search", "# search: 2 runs\n" + TINY);
+    Supplier<Property> onlyTheFile =
+        () ->
+            new NamedProperty("only-the-file", "The scenario has the seed of the file.") {
+              @Override
+              public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
+                if (run.scenario().seed() != 1) {
+                  findings.violation("This scenario was drawn.");
+                }
+              }
+            };
+    ChaosCatalog catalog =
+        new ChaosCatalog(ChaosCatalog.builtIn().behaviors(), List.of(onlyTheFile), List.of());
+    Batch batch =
+        new Batch(
+            catalog,
+            RunDirectory.create(directory.resolve("out")),
+            CheckSet.jobs(catalog, List.of(source)),
+            new Batch.Options(1, false, false),
+            () -> false);
+
+    batch.run(Batch.Observer.SILENT);
+
+    assertThat(batch.exitCode()).isEqualTo(ExitCode.NO);
+    assertThat(batch.outcomes().getFirst().scenario().name()).isEqualTo("search");
+    assertThat(batch.outcomes().getFirst().directory().orElseThrow().report()).exists();
   }
 
   @Test

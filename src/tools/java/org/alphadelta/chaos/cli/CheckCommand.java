@@ -20,7 +20,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Command(
     name = "check",
     description = {
-      "Test this build with a fixed set of short simulated scenarios, in a few minutes.",
+      "Test this build with a fixed set of short simulated scenarios and a search of consensus, in a few minutes.",
       "Only a scenario that is not valid keeps its files. Exits with 0 if all scenarios are valid, 3 if one is invalid, and 4 if one is unknown or could not run."
     },
     footer = {

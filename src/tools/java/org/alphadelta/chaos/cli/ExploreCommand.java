@@ -14,6 +14,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.EngineSearch;
 import org.alphadelta.chaos.run.Interruption;
 import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.ResultText;
@@ -23,13 +24,11 @@ import org.alphadelta.chaos.run.Simulators;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.file.ScenarioWriter;
-import org.alphadelta.chaos.search.ConsensusGuide;
 import org.alphadelta.chaos.search.Explorer;
 import org.alphadelta.chaos.search.Failure;
 import org.alphadelta.chaos.search.FeatureGuide;
 import org.alphadelta.chaos.search.OperationsGenerator;
 import org.alphadelta.chaos.search.Runner;
-import org.alphadelta.chaos.search.ScenarioGenerator;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.Labeled;
@@ -226,13 +225,9 @@ public final class ExploreCommand extends SearchCommand {
                 && (!payments || givesOrders(scenario))
                 && runner.accepts(scenario);
 
-    if (mode != Mode.ENGINE) {
-      return new FeatureGuide(catalog.names(), canRun, seed, clusters());
-    }
-    ScenarioGenerator generator = new ScenarioGenerator(catalog.behaviors().entries());
-    return storms
-        ? Explorer.Guide.ofSeeds(seed, generator::burstScenario)
-        : new ConsensusGuide(generator, seed);
+    return mode == Mode.ENGINE
+        ? EngineSearch.createGuide(catalog, seed, storms)
+        : new FeatureGuide(catalog.names(), canRun, seed, clusters());
   }
 
   private static boolean givesOrders(Scenario scenario) {

@@ -1,5 +1,8 @@
 package org.alphadelta.chaos.operations;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +21,7 @@ import org.alphadelta.chaos.scenario.Request;
 import org.alphadelta.chaos.scenario.SafetyMargin;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.node.api.json.Json;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.FileDisk;
 
@@ -31,8 +35,8 @@ final class JoinOperation extends OperationType implements Operation, Drawable {
         Parameter.optional(
                 "pins",
                 Parameter.Type.WORD,
-                "The pin file: that of the first genesis (the default), of the latest, or one with a recent block. On mainnet, the first is that of mainnet.")
-            .oneOf(List.of("first", "latest", "recent")),
+                "The pin file: that of the first genesis (the default), of the latest, one with a recent block, or one that has only the latest governors. On mainnet, the first is that of mainnet.")
+            .oneOf(List.of("first", "latest", "recent", "governors")),
         Parameter.optional(
             "peers",
             Parameter.Type.NODES,
@@ -137,10 +141,24 @@ final class JoinOperation extends OperationType implements Operation, Drawable {
         () -> snapshots.offered(operator.run().homes().pair(operator.stage().pair())).isPresent());
   }
 
+  /** With such a pin file, only the attestations tell a joiner which genesis is the true one. */
+  private static Path copyWithoutGenesis(Path pins, Path copy) {
+    try {
+      return Files.writeString(
+          copy, Json.parse(Files.readString(pins)).without("genesis").toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   private static Path obtainPins(Operator operator, Request.Join join) {
     RunContext run = operator.run();
     OperatorDriver driver = operator.driver();
     PairName pair = driver.stage().pair();
+    Path file = run.homes().node(join.node()).siblingPath("pins.json");
+    if (join.pins().equals("governors")) {
+      return copyWithoutGenesis(run.homes().pinFile(pair), file);
+    }
     if (!join.pins().equals("recent")) {
       return run.homes().pinFile(driver.stage().pinFilePairFor(join));
     }
@@ -148,7 +166,6 @@ final class JoinOperation extends OperationType implements Operation, Drawable {
         .noneMatch(node -> !node.equals(join.node()) && driver.pairOf(node) == pair)) {
       throw NotDone.mistake("No node runs that could give a recent pin. Start one first.");
     }
-    Path file = run.homes().node(join.node()).siblingPath("pins.json");
     driver.retryUntilSuccess(
         "a recent pin",
         () ->

@@ -48,8 +48,14 @@ public final class Batch {
    * One run to make.
    *
    * @param source the name or file by which {@code adn chaos run} finds the scenario
+   * @param search precedes the run. If it finds a scenario that is not valid, that one runs
+   *     instead.
    */
-  public record Job(String source, Scenario scenario, Mode mode) {}
+  public record Job(String source, Scenario scenario, Mode mode, Optional<EngineSearch> search) {
+    public Job(String source, Scenario scenario, Mode mode) {
+      this(source, scenario, mode, Optional.empty());
+    }
+  }
 
   /** A finished job. {@code took} is wall time. */
   public record Run(Outcome outcome, Duration took) {}
@@ -192,7 +198,11 @@ public final class Batch {
             note -> observer.onNote(job, note));
     Outcome outcome;
     try {
-      Outcome recorded = runner.runAndRecord(job.scenario(), job.mode(), place, simulators);
+      Scenario scenario =
+          job.search()
+              .map(one -> one.findWorst(job.scenario(), catalog, options.workers(), interrupted))
+              .orElse(job.scenario());
+      Outcome recorded = runner.runAndRecord(scenario, job.mode(), place, simulators);
       outcome =
           tryReserveKeptRunSlot(recorded)
               ? runner.writeReports(recorded)

@@ -27,6 +27,9 @@ import org.alphadelta.node.config.NearestKey;
  * The scenarios of {@code adn chaos check}: every file in the folder {@code chaos/check} of the
  * tools jar. A file's line {@code # seconds: 12} gives its time in a warm JVM. The longest
  * scenarios begin first, so that all workers end at about the same time.
+ *
+ * <p>A file with a line such as {@code # search: 800 runs} or {@code # search: 12 storms} runs in
+ * the engine simulator, after an {@link EngineSearch} with its seed.
  */
 public final class CheckSet {
   /**
@@ -37,6 +40,8 @@ public final class CheckSet {
   private static final String FOLDER = "chaos/check/";
   private static final String SUFFIX = ".conf";
   private static final Pattern SECONDS = Pattern.compile("(?m)^# seconds: ([0-9]{1,4})$");
+  private static final Pattern SEARCH =
+      Pattern.compile("(?m)^# search: ([0-9]{1,6}) (runs|storms)$");
 
   private CheckSet() {}
 
@@ -84,6 +89,17 @@ public final class CheckSet {
     return stated.find() ? Integer.parseInt(stated.group(1)) : 0;
   }
 
+  /** Returns the search that a scenario's file asks for. */
+  public static Optional<EngineSearch> findSearch(ScenarioSource scenario) {
+    return SEARCH
+        .matcher(scenario.text())
+        .results()
+        .findFirst()
+        .map(
+            line ->
+                new EngineSearch(Integer.parseInt(line.group(1)), line.group(2).equals("storms")));
+  }
+
   /**
    * Returns the scenario with this name, which may lack the prefix.
    *
@@ -112,15 +128,17 @@ public final class CheckSet {
         .sorted(Comparator.comparingInt(CheckSet::statedDurationSeconds).reversed())
         .map(
             scenario -> {
-              Mode mode = catalog.chooseMode(scenario, Optional.empty());
-              return new Batch.Job(scenario.name(), catalog.read(scenario, Set.of(mode)), mode);
+              Optional<EngineSearch> search = findSearch(scenario);
+              Mode mode = catalog.chooseMode(scenario, search.map(any -> Mode.ENGINE));
+              return new Batch.Job(
+                  scenario.name(), catalog.read(scenario, Set.of(mode)), mode, search);
             })
         .toList();
   }
 
   /**
    * Does what {@code adn chaos check --fail-fast} does, with edited classes in place of the node's
-   * own. This is how seeded bugs grade the set.
+   * own. This is how seeded bugs grade the set. The edits do not reach the engine simulator.
    *
    * @param classes jars or class directories that the simulator puts in front of its class path
    * @param directory new or empty. It receives the files of the scenarios that are not valid.

@@ -43,7 +43,7 @@ public sealed interface Request {
   /**
    * A new node asks for the chains.
    *
-   * @param pins "first", "latest" or "recent"
+   * @param pins "first", "latest", "recent" or "governors"
    * @param peers the peers that it is given, or empty for all
    * @param stays whether it stays on the chains of its pin file
    */
