@@ -68,9 +68,14 @@ class OperationsGeneratorTest {
           .isGreaterThanOrEqualTo(3 * scenario.operations().size());
       assertThat(Tolerance.isTolerable(scenario)).as(text).isTrue();
       assertThat(scenario.expectedStageAfter(scenario.operations().size()).hasQuorum()).isTrue();
+      // One machine of a cluster may stay down for a whole operation.
       assertThat(scenario.faults())
+          .filteredOn(fault -> fault.duration().isEmpty())
           .allMatch(
-              fault -> fault.duration().isPresent() || fault.does().equals("command-power-loss"));
+              fault ->
+                  fault.does().equals("command-power-loss")
+                      || (Set.of("kill", "host-kill").contains(fault.does())
+                          && scenario.hasSiblings(fault.node().orElseThrow())));
     }
   }
 
@@ -213,6 +218,14 @@ class OperationsGeneratorTest {
             "trading + upgrade",
             "lagging + pay",
             "halted + refusal",
+            "bare-quorum + upgrade",
+            "bare-quorum + join",
+            "votes-on-threshold + upgrade",
+            "votes-one-short + rejection",
+            "crash-after-activated + upgrade",
+            "crash-after-alpha-stable + upgrade",
+            "hot-accounts + upgrade",
+            "busy + upgrade",
             "upgrade after a rejection",
             "follow among 3",
             "byzantine with a signer",

@@ -2,6 +2,7 @@ package org.alphadelta.chaos.operations;
 
 import com.google.common.collect.Maps;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,9 +132,11 @@ abstract class ProposingOperation extends OperationType implements Operation, Dr
     Stage now = drawing.now();
     List<String> members = now.committee().members();
     List<String> against =
-        now.signing().stream()
-            .filter(node -> dice.oneIn(drawing.byzantine().contains(node) ? 2 : 4))
-            .toList();
+        dice.oneIn(2)
+            ? drawOpponentsAtThreshold(drawing)
+            : now.signing().stream()
+                .filter(node -> dice.oneIn(drawing.byzantine().contains(node) ? 2 : 4))
+                .toList();
     List<String> yes = now.signing().stream().filter(node -> !against.contains(node)).toList();
 
     List<String> staying =
@@ -173,6 +176,20 @@ abstract class ProposingOperation extends OperationType implements Operation, Dr
             "target",
             drawing.chooseWord(now.network().label(), now.network().label(), "testnet", "mainnet"))
         .with("accounts", drawing.chooseWord("inherited", "inherited", "listed"));
+  }
+
+  /**
+   * Returns the governors without which a vote has exactly 67 %, or is one short if it is to fail.
+   * Byzantine governors come first, because a vote must not depend on them.
+   */
+  private static List<String> drawOpponentsAtThreshold(Drawing drawing) {
+    Stage now = drawing.now();
+    int count = now.countSpareGovernors(now.signing()) + (drawing.fails() ? 1 : 0);
+    return drawing.dice().shuffled(now.signing()).stream()
+        .filter(now.committee().governors()::contains)
+        .sorted(Comparator.comparing(node -> !drawing.byzantine().contains(node)))
+        .limit(Math.max(0, count))
+        .toList();
   }
 
   Request.Upgrade terms(Arguments given) {

@@ -158,6 +158,17 @@ public record Stage(
     return 3 * signing(chains).size() > 2 * members(chains).size();
   }
 
+  /** Returns how many running validators the newest chains can lose and still have a quorum. */
+  public int countSpareValidators() {
+    return signing().size() - (2 * committee.members().size() / 3 + 1);
+  }
+
+  /** Returns how many governors these voters have beyond 67 %, or a negative number if too few. */
+  public int countSpareGovernors(List<String> voters) {
+    int needed = Math.ceilDiv(67 * committee.governors().size(), 100);
+    return (int) voters.stream().filter(committee.governors()::contains).count() - needed;
+  }
+
   public boolean hasSigner(String node) {
     return committee.hasSigner(node) || deployment.tokens().contains(node);
   }
@@ -248,8 +259,7 @@ public record Stage(
    * Returns whether these nodes include enough governors to approve a proposal or attest a genesis.
    */
   public boolean hasGovernorSupermajority(List<String> voters) {
-    return 100 * voters.stream().filter(committee.governors()::contains).count()
-        >= 67L * committee.governors().size();
+    return countSpareGovernors(voters) >= 0;
   }
 
   /**

@@ -58,6 +58,9 @@ public final class FeatureGuide implements Explorer.Guide {
   /** Each operation and each feature is a theme, and is worth this many new pairs. */
   private static final int PAIRS_PER_THEME = 3;
 
+  /** So many transfers a second cost about as much as all else in a scenario. */
+  private static final double RATE_OF_DOUBLE_COST = 40;
+
   /** An essential operation counts as much as this many essential circumstances. */
   private static final int OPERATION_WEIGHT = 3;
 
@@ -67,8 +70,8 @@ public final class FeatureGuide implements Explorer.Guide {
   private static final int DENSE_SCENARIOS = 10;
 
   /**
-   * These themes reach the most code, and go before all others, except in the dearer scenarios with
-   * a cluster. Each matches pairs.
+   * These themes reach the most code or press on a threshold, and go before all others, except in
+   * the dearer scenarios with a cluster. Each matches pairs.
    */
   private static final List<Pattern> ESSENTIAL =
       Stream.of(
@@ -101,6 +104,11 @@ public final class FeatureGuide implements Explorer.Guide {
               "invalid-block .*",
               ".*(equivocat|double-).*",
               "no-margin .*",
+              "bare-quorum .*",
+              "votes-on-threshold .*",
+              "votes-one-short .*",
+              "crash-after-.*",
+              "hot-accounts .*",
               "sentry .*",
               "signer .*")
           .map(Pattern::compile)
@@ -246,11 +254,12 @@ public final class FeatureGuide implements Explorer.Guide {
     rows.forEach((operation, features) -> lines.add("  " + operation + ": " + features));
   }
 
-  /** The cost of a scenario grows with its machines. */
-  private static int estimateCost(Scenario scenario) {
-    return Math.max(
-        Defaults.GOVERNORS,
+  /** The cost of a scenario grows with its machines and its load. */
+  private static double estimateCost(Scenario scenario) {
+    int machines =
         scenario.expectedStageAfter(scenario.operations().size()).places().size()
-            + scenario.network().clustered().size() * scenario.deployment().machines());
+            + scenario.network().clustered().size() * scenario.deployment().machines();
+    return Math.max(Defaults.GOVERNORS, machines)
+        * (1 + scenario.transfersPerSecond() / RATE_OF_DOUBLE_COST);
   }
 }

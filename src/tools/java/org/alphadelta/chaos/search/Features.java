@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.search;
 
 import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.history.Entry;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.scenario.Change;
@@ -23,6 +25,8 @@ import org.alphadelta.chaos.scenario.Rule;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.Span;
 import org.alphadelta.chaos.scenario.Stage;
+import org.alphadelta.chaos.scenario.Trigger;
+import org.alphadelta.chaos.workload.HotAccounts;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -34,6 +38,9 @@ import org.alphadelta.core.chain.NetworkId;
  */
 public final class Features implements Consumer<Entry> {
   public static final String AND = " + ";
+
+  /** From so many transfers a second on, most blocks hold several. */
+  private static final int BUSY_RATE = 20;
 
   /** One node's part in an operation, with the features that the node has at that point. */
   public record Part(String node, String operation, Set<String> features) {}
@@ -90,11 +97,26 @@ public final class Features implements Consumer<Entry> {
                   rule ->
                       !operation.node().isEmpty()
                           || rule.arguments().text("node").stream().allMatch(part.node()::equals))
-              .map(Rule::does);
-      Stream.concat(part.features().stream(), rules)
+              .flatMap(Features::featuresOf);
+      Streams.concat(part.features().stream(), rules, featuresOfLoad())
           .forEach(feature -> met.add(feature + AND + part.operation()));
     }
     model = operation.expectedAfter(model);
+  }
+
+  /** A crash inside one step of an upgrade says nothing about the other steps. */
+  private static Stream<String> featuresOf(Rule rule) {
+    return Stream.concat(
+        Stream.of(rule.does()),
+        rule.at().flatMap(Trigger::step).stream()
+            .filter(any -> HostFault.has(rule, HostFault.Trait.AT_SYNC))
+            .map(step -> "crash-after-" + step.label()));
+  }
+
+  private Stream<String> featuresOfLoad() {
+    return Stream.concat(
+        Stream.of(scenario.workload()).filter(HotAccounts.NAME::equals),
+        scenario.transfersPerSecond() >= BUSY_RATE ? Stream.of("busy") : Stream.empty());
   }
 
   /**
@@ -158,6 +180,19 @@ public final class Features implements Consumer<Entry> {
     has.put("stopped", model.stopped().contains(node));
     has.put("halted", !model.hasQuorum());
     has.put("no-margin", Tolerance.maxFaulty(model.committee().members().size()) == 0);
+    has.put(
+        "bare-quorum",
+        model.countSpareValidators() == 0
+            && model.signing().size() < model.committee().members().size());
+    operation
+        .upgrade()
+        .filter(any -> model.committee().governors().size() > 2)
+        .map(upgrade -> model.countSpareGovernors(model.supporters(upgrade)))
+        .ifPresent(
+            spare -> {
+              has.put("votes-on-threshold", spare == 0);
+              has.put("votes-one-short", spare == -1);
+            });
     has.put("proposed", model.forecast().upgrade().isPresent());
     operation.request(Request.Join.class).ifPresent(join -> has.put(join.pins() + "-pins", true));
     has.put(

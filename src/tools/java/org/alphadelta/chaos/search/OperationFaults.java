@@ -12,6 +12,7 @@ import org.alphadelta.chaos.fault.HostFault;
 import org.alphadelta.chaos.fault.HostFault.Trait;
 import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.flood.FloodKind;
+import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Arguments.Text;
 import org.alphadelta.chaos.scenario.Catalog;
@@ -53,6 +54,9 @@ record OperationFaults(
           UpgradeStep.ACTIVATED,
           UpgradeStep.ALPHA_GENESIS_VERIFIED,
           UpgradeStep.HANDED_OVER);
+
+  private static final int CRASHED_STEPS = 3;
+  private static final int SYNCS_OF_STEP = 5;
 
   /** A fault that is listed twice is drawn twice as often. */
   private static final List<HostFault> OF_MACHINES =
@@ -230,6 +234,12 @@ record OperationFaults(
     }
     List<String> signed = nodes.stream().filter(after.committee()::hasSigner).toList();
     String node = dice.among(signed.isEmpty() || dice.oneIn(2) ? nodes : signed);
+    if (upgrades
+        && after.signing().contains(node)
+        && isSupportedByRunMode(HostFault.KILL_AT_SYNC)
+        && dice.oneIn(3)) {
+      return drawCrashesInsideSteps(node, operation, after);
+    }
     List<RuleDraft> faults =
         operation.upgrade().filter(one -> !one.awaitsDecision()).isPresent()
                 || dice.oneIn(upgrades ? 2 : 8)
@@ -243,6 +253,23 @@ record OperationFaults(
       faults.forEach(fault -> fault.at(Trigger.atStep(step).by(Optional.of(node))));
     }
     return faults;
+  }
+
+  /**
+   * The first syncs after a step are those of the next one, which has not written its event yet.
+   */
+  private List<RuleDraft> drawCrashesInsideSteps(
+      String node, OperationCall operation, Stage after) {
+    return Stream.generate(() -> drawUpgradeStep(operation, after))
+        .limit(CRASHED_STEPS)
+        .distinct()
+        .map(
+            step ->
+                new RuleDraft(dice.oneIn(2) ? HostFault.KILL_AT_SYNC : HostFault.POWER_LOSS_AT_SYNC)
+                    .onNode(node)
+                    .with("sync", new Arguments.Amount(dice.between(1, SYNCS_OF_STEP)))
+                    .at(Trigger.atStep(step).by(Optional.of(node))))
+        .toList();
   }
 
   private UpgradeStep drawUpgradeStep(OperationCall operation, Stage after) {
@@ -295,6 +322,12 @@ record OperationFaults(
   }
 
   private RuleDraft drawLinkFault(String machine) {
+    if (dice.oneIn(4)) {
+      // This machine wants to prevote nil, while its siblings ask to prevote the block.
+      return new RuleDraft(NetworkFault.DROP)
+          .ofKinds(MessageKind.PROPOSAL)
+          .with("to", List.of(machine));
+    }
     if (dice.oneIn(3)) {
       return new RuleDraft(NetworkFault.DELAY)
           .with(dice.oneIn(2) ? "from" : "to", List.of(machine))

@@ -30,6 +30,7 @@ import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.ScenarioDraft;
 import org.alphadelta.chaos.scenario.Stage;
 import org.alphadelta.chaos.scenario.file.ScenarioReader;
+import org.alphadelta.chaos.workload.HotAccounts;
 import org.alphadelta.core.chain.NetworkId;
 
 /**
@@ -42,6 +43,9 @@ public final class OperationsGenerator {
 
   /** A scenario is drawn anew when so many operations in a row do not fit. */
   private static final int MAX_DRAWS = 300;
+
+  /** The calls of the workload in a second. A hot account sends several transfers for each. */
+  private static final List<Integer> RATES = List.of(3, 3, 3, 8, 20);
 
   private static final String OUTSIDER = "x1";
   private static final Scenario BLANK =
@@ -114,6 +118,10 @@ public final class OperationsGenerator {
   private final boolean hasFaults;
   private final boolean hasCluster;
   private final boolean beginsWithOrders;
+
+  /** Whether validators are stopped for as long as the others are still a quorum. */
+  private final boolean seeksBareQuorum;
+
   private final List<OperationCall> operations = new ArrayList<>();
 
   private OperationsGenerator(Catalog catalog, Dice dice, Kind kind) {
@@ -128,6 +136,7 @@ public final class OperationsGenerator {
             : dice.sample(dice.between(0, Tolerance.maxFaulty(founders.size())), founders);
     hasFaults = hasCluster || !dice.oneIn(3);
     beginsWithOrders = kind != Kind.HANDOVER && dice.oneIn(hasCluster ? 2 : 4);
+    seeksBareQuorum = kind == Kind.ANY && byzantine.isEmpty() && dice.oneIn(3);
   }
 
   /**
@@ -213,6 +222,11 @@ public final class OperationsGenerator {
                           first.deployment().relays(),
                           first.deployment().tokens(),
                           pruned);
+              // Transfers drive Alpha, which must not outrun the blocks that pruned nodes keep.
+              if (pruned.isEmpty()) {
+                d.transfersPerSecond = dice.among(RATES);
+                d.workload = dice.oneIn(3) ? HotAccounts.NAME : d.workload;
+              }
               d.operations = operations;
               d.rules = RuleDraft.mergeWithFreshIds(List.of(), rules);
             }));
@@ -248,8 +262,16 @@ public final class OperationsGenerator {
 
   /** Returns operations that build on the last one, and that chance would seldom put there. */
   private List<OperationCall> drawLikelySuccessors(Stage model) {
+    if (operations.isEmpty() && beginsWithOrders) {
+      return List.of(drawOrders(model));
+    }
+    if (seeksBareQuorum && model.countSpareValidators() > 0) {
+      return dice.shuffled(model.signing()).stream()
+          .map(node -> OperationCall.of("stop", node))
+          .toList();
+    }
     if (operations.isEmpty()) {
-      return beginsWithOrders ? List.of(drawOrders(model)) : List.of();
+      return List.of();
     }
     if (dice.oneIn(3)) {
       return List.of();

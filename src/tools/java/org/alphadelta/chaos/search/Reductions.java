@@ -19,6 +19,7 @@ import org.alphadelta.chaos.fault.RuleSchedule;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.ChainName;
+import org.alphadelta.chaos.scenario.Defaults;
 import org.alphadelta.chaos.scenario.Deployment;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.chaos.scenario.Rule;
@@ -35,6 +36,9 @@ import org.alphadelta.chaos.scenario.Trigger;
  * longer, and a validator against which evidence is expected keeps its behaviours and its time.
  */
 final class Reductions {
+  /** Transfers per second that still drive Alpha in a scenario with operations. */
+  private static final int LIGHT_RATE = 3;
+
   /** The smallest committee that tolerates a fault. Any fault would stall a smaller one. */
   private static final int FEWEST_VALIDATORS = 4;
 
@@ -118,7 +122,9 @@ final class Reductions {
     }
     n.clustered().forEach(node -> changes.add(d -> uncluster(d, node)));
     changes.add(d -> d.network = n.with(n.clustered(), Scenario.Signers.NONE));
+    changes.add(d -> d.workload = Defaults.WORKLOAD);
     if (scenario.hasOperations()) {
+      changes.add(d -> d.transfersPerSecond = Math.min(d.transfersPerSecond, LIGHT_RATE));
       Deployment p = scenario.deployment();
       changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), List.of(), p.pruned()));
       changes.add(d -> d.deployment = p.with(p.startsAs(), p.relays(), p.tokens(), List.of()));
