@@ -18,8 +18,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * Draws mutants for {@code .ci/measure mutants}, uniformly from what PIT's default operators do to
- * the executed lines. Each becomes a folder with one class file and {@code mutant.txt}.
+ * Draws mutants for {@code .ci/measure}, uniformly from what PIT's default operators do to the
+ * executed lines. Each becomes a folder with one class file and {@code mutant.txt}.
  *
  * <p>The arguments are JaCoCo's XML report, the seed, the number of mutants and the output folder.
  * The node's jar must be on the class path.
@@ -27,7 +27,7 @@ import org.w3c.dom.NodeList;
 final class Mutants {
   private static final Pattern PACKAGES =
       Pattern.compile(
-          "org/alphadelta/(protocol/(ledger|governance|genesis)|node/(swap|runtime|p2p|chain|bootstrap|voting|health|root|cluster))(/.*)?");
+          "org/alphadelta/(protocol/(consensus|ledger|governance|genesis)|signer|storage/signing|node/(swap|runtime|p2p|chain|bootstrap|voting|health|root|cluster))(/.*)?");
 
   public static void main(String[] arguments) throws Exception {
     GregorMutater pit =
@@ -47,11 +47,11 @@ final class Mutants {
     all.sort((a, b) -> a.getId().compareTo(b.getId()));
     Collections.shuffle(all, new Random(Long.parseLong(arguments[1])));
 
-    int count = Integer.parseInt(arguments[2]);
+    int count = Math.min(Integer.parseInt(arguments[2]), all.size());
     System.out.println("Drawing " + count + " of " + all.size() + " mutants.");
     for (int i = 0; i < count; i++) {
       MutationDetails drawn = all.get(i);
-      Path folder = Path.of(arguments[3], "%02d".formatted(i + 1));
+      Path folder = Path.of(arguments[3], "%03d".formatted(i + 1));
       Path file = folder.resolve(drawn.getClassName().asInternalName() + ".class");
       Files.createDirectories(file.getParent());
       Files.write(file, pit.getMutation(drawn.getId()).getBytes());
