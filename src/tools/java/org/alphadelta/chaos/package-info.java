@@ -33,6 +33,10 @@
  * needs an excuse for other faults is an expectation too, and does not belong in drawn scenarios
  * (docs/design.md#one-judge).
  *
+ * <p>{@code chaos/check/Custody} says whether a node must still have what it has accepted. Such a
+ * transfer also has deadlines that count beside faults ({@code
+ * chaos/check/payments/TransfersFinal}).
+ *
  * <h2>Operations</h2>
  *
  * <p>A scenario may have <em>operations</em>, such as a rotation, a restore or an upgrade, which
