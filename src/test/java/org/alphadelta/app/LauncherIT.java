@@ -140,9 +140,11 @@ class LauncherIT {
       Files.write(journal.resolve("000005.sst"), new byte[home.equals("large") ? 3 << 20 : 1]);
     }
     Path log = directory.resolve("log");
-    ProcessBuilder builder = new ProcessBuilder((installed() + " " + command).split(" ")).directory(directory.toFile());
+    ProcessBuilder builder =
+        new ProcessBuilder((installed() + " " + command).split(" ")).directory(directory.toFile());
 
-    assertThat(start(builder, log, "-Xshare:auto -XX:+PrintFlagsFinal -version").waitFor()).isZero();
+    assertThat(start(builder, log, "-Xshare:auto -XX:+PrintFlagsFinal -version").waitFor())
+        .isZero();
 
     assertThat(log).content().containsPattern(" TieredStopAtLevel += " + tier + " ");
   }

@@ -62,7 +62,7 @@ public final class FeatureGuide implements Explorer.Guide {
   private static final double RATE_OF_DOUBLE_COST = 40;
 
   /** An essential operation counts as much as this many essential circumstances. */
-  private static final int OPERATION_WEIGHT = 3;
+  private static final int OPERATION_WEIGHT = 6;
 
   /**
    * Circumstances are essential only in so many first scenarios, because they make a scenario dear.
