@@ -134,7 +134,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     PeerConnection connection = event.connection();
     switch (event) {
       case PeerConnection.Opened opened -> {
-        requests.put(connection, new ArrayDeque<>());
+        requests.putIfAbsent(connection, new ArrayDeque<>());
         broadcastStatusIfChainEnded(List.of(connection));
       }
       case PeerConnection.Closed closed -> {
@@ -179,7 +179,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
 
   private void onResponseWritten(PeerConnection to) {
     Deque<PeerConnection.Received> own = requests.get(to);
-    if (own != null) {
+    if (own != null && !own.isEmpty()) {
       own.remove().acknowledge();
       if (!own.isEmpty()) {
         enqueue(own.getFirst());
@@ -213,7 +213,7 @@ public final class BlockServer extends AbstractOnMessageBehavior<BlockServer.Com
     PeerConnection connection = turn.work().connection();
     long begun = clock.nanos();
     Deque<PeerConnection.Received> own = requests.get(connection);
-    if (own == null) { // it has closed while its request was queued
+    if (own == null || own.isEmpty()) { // it has closed while its request was queued
       queue.charge(turn, 0, begun);
       return;
     }

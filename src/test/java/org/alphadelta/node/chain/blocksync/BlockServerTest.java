@@ -265,6 +265,24 @@ class BlockServerTest extends ActorSystemTest {
   }
 
   @Test
+  void dropsAQueuedRequestOfAConnectionThatIsAnnouncedAgain() {
+    var kit =
+        BehaviorTestKit.create(
+            BlockServer.create(ChainKind.ALPHA, store, demand, limit, nanos::get));
+    TestInbox<Peer.Command> inbox = TestInbox.create();
+    PeerConnection peer = connectionFrom(inbox.getRef(), "10.0.0.1", "peer");
+    kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
+    kit.run(new BlockServer.Event(new PeerConnection.Received(peer, request(1), 0, 0)));
+    kit.run(new BlockServer.Event(new PeerConnection.Closed(peer)));
+    kit.run(new BlockServer.Event(new PeerConnection.Opened(peer)));
+
+    kit.runOne();
+
+    assertThat(kit.isAlive()).isTrue();
+    assertThat(inbox.getAllReceived()).noneMatch(Peer.Send.class::isInstance);
+  }
+
+  @Test
   void theConnectionsOfAValidatorShareOneTurn() {
     BehaviorTestKit<BlockServer.Command> kit =
         BehaviorTestKit.create(
