@@ -255,7 +255,8 @@ class PaymentTest extends WalletFixture {
         .contains("verified from the pin file");
     node.forged.put(2L, holding(2, rival()));
     node.type("block show 2 --pins %s", node.pins).isRefused(3, AncestorProof.NOT_ANCESTOR);
-    assertThat(node.provenUnder).containsExactly(9L, 9L, 9L);
+    // The proofs under block 4 only bring its header, which the fee of the transfer needs.
+    assertThat(node.provenUnder).containsExactly(4L, 9L, 4L, 9L, 9L);
 
     node.uncertified.add(9L);
     node.type("block show 9 --pins %s", node.pins).isRefused(3, "commit certificate");
