@@ -95,7 +95,7 @@ class Contents(unittest.TestCase):
     def test_the_documents_include_the_site_with_its_search_and_licences(self):
         for package in (name for name in self.packages if not name.endswith(".oci.tar")):
             site = {path.partition("/site/")[2]: content for path, content in self.files(package, "/site/").items()}
-            self.assertIn(b"Wallets and exchanges", site["index.html"])
+            self.assertIn(b"Pay and build", site["index.html"])
             self.assertIn(b"reference/public-api.html#get-readyz", site["search/search_index.js"])
             self.assertIn(b"Material for MkDocs", site["notices.txt"])
             self.assertIn("pkg:pypi/mkdocs-material@", (FOLDER / (package + ".cdx.json")).read_text())
