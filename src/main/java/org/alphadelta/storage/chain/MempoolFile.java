@@ -88,6 +88,7 @@ public final class MempoolFile implements AutoCloseable {
         records++;
       }
       isWhole = at == file.size();
+      file.sync(); // the last process may have ended before its sync
     }
     List<TransactionFate> fates =
         newest.values().stream().filter(f -> !(f instanceof TransactionFate.Included)).toList();

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import org.alphadelta.chaos.engine.FaultyDisk;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.protocol.ledger.pool.DropReasons;
@@ -62,6 +64,24 @@ class MempoolFileTest {
       assertThat(file.needsCompaction()).isFalse();
       assertThat(file.readAndRepair(warnings::add))
           .containsExactly(dropped("kept"), dropped("later"));
+    }
+  }
+
+  @Test
+  void aRecordThatWasRestoredAfterAKillSurvivesAPowerCut() {
+    Path log = Path.of("/home/log");
+    FaultyDisk first = new FaultyDisk();
+    first.mkdirs(log.getParent());
+    new MempoolFile(first, log, InstantSource.system(), SLACK).append(List.of(dropped("unsynced")));
+    FaultyDisk second = first.afterKill();
+    new MempoolFile(second, log, InstantSource.system(), SLACK).readAndRepair(warnings::add);
+
+    for (int seed = 0; seed < 20; seed++) {
+      FaultyDisk third = second.afterPowerLoss(new Random(seed));
+      assertThat(
+              new MempoolFile(third, log, InstantSource.system(), SLACK)
+                  .readAndRepair(warnings::add))
+          .containsExactly(dropped("unsynced"));
     }
   }
 }
