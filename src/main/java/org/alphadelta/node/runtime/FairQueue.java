@@ -153,10 +153,15 @@ public final class FairQueue<T> {
 
   /** Ends a piece of work, and charges its account. */
   public void charge(CostAccount account, long costNanos, long nowNanos) {
+    chargeAtLeast(account, costNanos, 0, nowNanos);
+  }
+
+  /** Like {@link #charge}. {@code leastNanos} is not measured, so all of it may be owed. */
+  void chargeAtLeast(CostAccount account, long costNanos, long leastNanos, long nowNanos) {
     payOut(nowNanos);
     Share own = all.part(account.group()).part(account.holder());
     own.open--;
-    own.balance -= costNanos;
+    own.balance -= Math.max(costNanos, leastNanos);
     if (own.balance > 0 && own.open == 0) {
       savedNanos = Math.min(burstNanos, savedNanos + own.balance);
       own.balance = 0;
@@ -165,7 +170,7 @@ public final class FairQueue<T> {
       savedNanos -= covered;
       own.balance += covered;
     }
-    own.balance = Math.max(own.balance, -maxDebtNanos);
+    own.balance = Math.max(own.balance, -Math.max(maxDebtNanos, leastNanos));
   }
 
   /**

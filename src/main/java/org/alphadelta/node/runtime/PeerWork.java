@@ -67,8 +67,8 @@ public final class PeerWork<T> {
   /** Like {@link #charge}, for a turn that another limit lets cost at least {@code leastNanos}. */
   public void chargeAtLeast(Turn<T> turn, long workNanos, long leastNanos, long nowNanos) {
     double share = (turn.from() == PeerClass.MEMBER ? percent : percent / 2) / 100.0;
-    long cost = Math.max(demand.budgetCostNanos(workNanos, share), leastNanos);
-    queue(turn.from()).charge(turn.account(), cost, nowNanos);
+    long cost = demand.budgetCostNanos(workNanos, share);
+    queue(turn.from()).chargeAtLeast(turn.account(), cost, leastNanos, nowNanos);
   }
 
   /** Returns how long to wait before the next {@link #poll}, or empty if nothing is queued. */

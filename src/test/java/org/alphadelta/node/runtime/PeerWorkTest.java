@@ -61,4 +61,15 @@ class PeerWorkTest {
     assertThat(Collections.frequency(second, "s")).isBetween(190, 210);
     assertThat(Collections.frequency(second, "m")).isBetween(380, 420);
   }
+
+  @Test
+  void forgivesALongMeasuredTimeButNotThePriceOfAnotherLimit() {
+    long price = 3 * PeerWork.MAX_DEBT_NANOS;
+    add(PeerClass.UNTRUSTED, "stranger", "first");
+    add(PeerClass.UNTRUSTED, "stranger", "second");
+
+    queue.chargeAtLeast(queue.poll(now).orElseThrow(), 100 * price, price, now);
+
+    assertThat(queue.delayUntilNextNanos(now)).contains(price);
+  }
 }
