@@ -257,6 +257,28 @@ class TransferPropertiesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"waits, INVALID", "final, INVALID", "expires, VALID", "outspent, VALID"})
+  void aPowerCutExcusesAForgottenQueuedTransferOnlyIfItMayHaveBeenDropped(
+      String predecessor, Verdict verdict) {
+    SignedTransaction first = send(transfer(0, 1, 1, predecessor.equals("expires") ? 3 : 0), "");
+    send(transfer(1, 500, 1, 0), "");
+    switch (predecessor) {
+      case "final" -> run.decide(ALPHA, run.next(ALPHA, first));
+      case "outspent" -> run.decide(ALPHA, run.next(ALPHA, transfer(0, 900, 1, 0)));
+      default -> grow(1);
+    }
+    for (int i = 0; i < 7; i++) {
+      run.pass(1_000);
+      run.add(new Event.HealthReported("v1", List.of()));
+    }
+    run.add(new Event.NodeStopped("v1", Event.StopCause.POWER_LOSS, ""));
+    run.add(new Event.NodeStarted("v1"));
+    tell(Reply.UNKNOWN, "", 3);
+
+    assertThat(run.verdict("true-answers")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "0, 4, 4000, VALID",
     "1, 4, 4000, INVALID",

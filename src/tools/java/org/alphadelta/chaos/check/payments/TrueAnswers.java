@@ -234,9 +234,7 @@ public final class TrueAnswers extends NamedProperty {
                         one ->
                             one.idempotent()
                                 && one.nonce().equals(transferOf(transaction()).nonce()));
-        case "insufficient-balance" ->
-            availableCredits(one -> cost(one, 0), Math::max)
-                < LongMath.saturatedAdd(transferOf(transaction()).amount(), excessReservedFee());
+        case "insufficient-balance" -> mayLackBalance();
         case "wrong-chain", "chain-left", "chain-concluded" ->
             defects().contains(Defect.WRONG_CHAIN) || nodeMayNotRunChain();
         case "left-behind" ->
@@ -262,9 +260,33 @@ public final class TrueAnswers extends NamedProperty {
      */
     boolean mayHaveForgottenDrop() {
       Request request = claim.request();
-      return (run.custody().hadPowerCutSince(request) && !defects().isEmpty())
+      return (run.custody().hadPowerCutSince(request) && mayBeDropped())
           || (!run.transfers().hasNoNodeRestartSince(request)
               && run.alphaOf(request.sent.chain()).upgradeSplitHeight().isPresent());
+    }
+
+    /** A transfer that only waits behind valid predecessors gives no reason for a drop. */
+    private boolean mayBeDropped() {
+      long accepted = Math.min(claim.request().leastHeight, height);
+      long first = books.account(transaction().sender(), accepted).nextSequence();
+      return mayLackBalance()
+          || hasBecomeInvalid(claim.request())
+          || claim.others().stream()
+              .filter(one -> one.transaction().sequence() >= first)
+              .filter(one -> one.transaction().sequence() < transaction().sequence())
+              .anyMatch(this::hasBecomeInvalid);
+    }
+
+    private boolean hasBecomeInvalid(Request request) {
+      return books.heightOf(request.transaction().id()).filter(at -> at <= height).isEmpty()
+          && (request.transaction().sequence() < nextSequence()
+              || books.findTransactionDefects(request.sent.transaction(), height).stream()
+                  .anyMatch(defect -> defect != Defect.WRONG_SEQUENCE));
+    }
+
+    private boolean mayLackBalance() {
+      return availableCredits(one -> cost(one, 0), Math::max)
+          < LongMath.saturatedAdd(transferOf(transaction()).amount(), excessReservedFee());
     }
 
     /** Over a restart, the wall clock counts a transfer's lifetime. */
@@ -275,7 +297,7 @@ public final class TrueAnswers extends NamedProperty {
 
     /** A pending transfer keeps the fee for a new account reserved when another one creates it. */
     private long excessReservedFee() {
-      return claim.told().reply() == Reply.DROPPED
+      return claim.told().reply() != Reply.REFUSED
           ? cost(transferOf(transaction()), 0) - cost(transferOf(transaction()), height)
           : 0;
     }
