@@ -57,6 +57,13 @@ class ReleaseScenariosTest {
     isRefused(ChaosRun.text(sound + mistake).on(Mode.REAL), subject);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"update", "roll-back"})
+  void theCatalogueOffersAChangeOfReleaseOnlyOnRealProcesses(String operation) {
+    assertThat(ChaosCatalog.builtIn().names().find(operation).orElseThrow().runsOn())
+        .containsExactly(Mode.REAL);
+  }
+
   private void isRefused(ChaosRun run, String subject) {
     assertThatExceptionOfType(OperatorError.class)
         .isThrownBy(() -> run.run(directory))

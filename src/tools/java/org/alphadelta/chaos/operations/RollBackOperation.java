@@ -2,7 +2,9 @@ package org.alphadelta.chaos.operations;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
@@ -16,7 +18,8 @@ final class RollBackOperation extends OperationType implements Operation {
   RollBackOperation() {
     super(
         "roll-back",
-        "Returns a node and its signer to the release that they ran before. It needs real processes.",
+        "Returns a node and its signer to the release that they ran before.",
+        Set.of(Mode.REAL),
         Parameter.node(),
         NewBinary.ONLY,
         NewBinary.KILL,

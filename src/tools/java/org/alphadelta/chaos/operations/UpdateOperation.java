@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.alphadelta.chaos.scenario.Arguments;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.OperationType;
 import org.alphadelta.chaos.scenario.Parameter;
@@ -18,7 +19,8 @@ public final class UpdateOperation extends OperationType implements Operation {
   UpdateOperation() {
     super(
         "update",
-        "Installs another release on a node, machine by machine, and then on its signer. It needs real processes.",
+        "Installs another release on a node, machine by machine, and then on its signer.",
+        Set.of(Mode.REAL),
         Parameter.node(),
         Parameter.optional(
             "to",

@@ -17,13 +17,19 @@ public abstract class OperationType {
    * @param description one sentence on what the operators do
    */
   protected OperationType(String name, String description, Parameter... parameters) {
+    this(name, description, CatalogEntry.ON_NODES, parameters);
+  }
+
+  /** For an operation that only some modes can run. */
+  protected OperationType(
+      String name, String description, Set<Mode> modes, Parameter... parameters) {
     entry =
         new CatalogEntry(
             name,
             CatalogEntry.Category.OPERATION,
             description,
             "",
-            CatalogEntry.ON_NODES,
+            modes,
             List.of(parameters),
             Set.of());
   }
