@@ -61,6 +61,8 @@ def found_network(governors, init):
         adn(f"genesis import genesis/genesis.pair --home {home}")
         background(home, ["adn", "start", "--home", home])
     wait_for("the first governor", lambda: status(HOST)["chains"])
+    if governors == 3:  # They need no vote of the new key, and its recovery needs a chain that moves.
+        wait_for("the first blocks", lambda: alpha("height", HOST) > 2)
 
 
 def require_signing():
