@@ -26,6 +26,8 @@ import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.harness.BlockTrigger;
+import org.alphadelta.harness.ChainTiming;
 import org.alphadelta.harness.Directories;
 import org.alphadelta.harness.Launch;
 import org.alphadelta.harness.LiveMember;
@@ -42,7 +44,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two validators, so that every commit certificate needs the signatures of both. */
+/**
+ * Two validators, so that every commit certificate needs the signatures of both. Such a committee
+ * tolerates no fault, so v2 may forget its votes only between two heights. If it forgot a prevote
+ * for its own block, v1 would stay locked on a polka that v2 never accepts. The chain therefore
+ * makes blocks only on demand.
+ */
 @Tag("full")
 class ChaosNodeIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -68,7 +75,7 @@ class ChaosNodeIT {
 
   @BeforeEach
   void found() throws IOException {
-    network = LiveNetwork.found(directory, 2, 100);
+    network = LiveNetwork.found(directory, 2, ChainTiming.ON_DEMAND);
     v1 = network.members().getFirst();
     v2 = network.members().getLast();
   }
@@ -85,14 +92,14 @@ class ChaosNodeIT {
     Path empty = directory.resolve("empty");
     Directories.copy(v2.home(), empty);
     network.members().forEach(network::start);
-    awaitMoreBlocks(v2);
+    advanceBothTo(8);
     network.kill(v2);
     Directories.delete(v2.home());
     Directories.copy(empty, v2.home());
 
     NodeAgent agent = agent(v2);
     start(v2, agent);
-    awaitMoreBlocks(v1);
+    advanceBothTo(16);
     await().atMost(PATIENCE).until(() -> fired.contains("v2/outdated"));
 
     processes.get(v2).destroyForcibly().onExit().join();
@@ -104,7 +111,7 @@ class ChaosNodeIT {
       Files.deleteIfExists(home.consensusLog(network.pair(), kind));
     }
     start(v2, agent);
-    awaitMoreBlocks(v1);
+    advanceBothTo(24);
 
     agent.close();
     assertThat(exitCode(v2)).isEqualTo(ExitCode.FAILURE);
@@ -143,8 +150,10 @@ class ChaosNodeIT {
     return processes.get(member).exitValue();
   }
 
-  private void awaitMoreBlocks(LiveMember member) {
-    long goal = member.height(ChainKind.ALPHA) + 8;
+  /** Returns when both nodes have stored this block of Alpha, and nobody proposes the next. */
+  private void advanceBothTo(long height) {
+    BlockTrigger trigger = network.trigger(network.pair().chain(ChainKind.ALPHA));
+    trigger.runTo(height);
     await()
         .atMost(PATIENCE)
         .failFast(
@@ -155,6 +164,7 @@ class ChaosNodeIT {
                     .isTrue();
               }
             })
-        .until(() -> member.height(ChainKind.ALPHA) >= goal);
+        .until(() -> v1.height(ChainKind.ALPHA) >= height && v2.height(ChainKind.ALPHA) >= height);
+    trigger.runTo(0);
   }
 }
