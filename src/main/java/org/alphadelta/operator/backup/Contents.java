@@ -17,6 +17,11 @@ import org.alphadelta.storage.disk.FileStatus;
 final class Contents {
   static final String CONFIGURATION = "config/adn.conf";
 
+  /**
+   * Only a move carries these, because an older copy could pay an order that was given up since.
+   */
+  static final String ORDERS = "signing/orders.outbox";
+
   /** The entries at the top of a home that a restore replaces as a whole. */
   static final List<String> DATA =
       List.of(
@@ -69,7 +74,7 @@ final class Contents {
   /** Returns whether a backup may hold a file with this path, relative to the home. */
   static boolean allows(String path) {
     return isSafePath(path)
-        && FILE.matcher(path).matches()
+        && (FILE.matcher(path).matches() || path.equals(ORDERS))
         && !AtomicFile.isTemporaryName(path)
         && !path.endsWith("/LOCK");
   }

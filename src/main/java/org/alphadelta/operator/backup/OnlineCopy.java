@@ -62,6 +62,7 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
     mirrorFiles("format"); // last, because a node raises it before it writes data of a new format
     if (origin.moveTo().isPresent()) {
       mirrorFiles("mempool");
+      mirrorFile(from.orders(), to.orders());
     } else {
       raiseWatermarksToBlocks();
     }
@@ -123,7 +124,8 @@ record OnlineCopy(HomeLayout from, HomeLayout to, BackupManifest.Origin origin, 
   /** Leaves out what other steps write. */
   private boolean needsNoSpecialCopyStep(String file) {
     return !file.matches("(archive/)?(journal/.*|chains/.*/blocks/.*|signing/journal\\.anchor)")
-        && !file.matches("signing/(origin|validator)");
+        && !file.matches("signing/(origin|validator)")
+        && !file.equals(Contents.ORDERS);
   }
 
   /** A file that the node's configuration does not include may hold another program's secrets. */

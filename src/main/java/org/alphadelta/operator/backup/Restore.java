@@ -151,7 +151,7 @@ public final class Restore {
         entry -> {
           Path path = home.root().resolve(entry.path());
           long size = Files.size(backup.file(entry));
-          if (!keepsExistingFile(entry.path()) && findOrRegisterDuplicate(entry).isEmpty()) {
+          if (!skipsFile(entry.path()) && findOrRegisterDuplicate(entry).isEmpty()) {
             room.addRequiredSpace(
                 path, Math.max(0, size - (repeated ? path.toFile().length() : 0)), size);
           }
@@ -203,12 +203,14 @@ public final class Restore {
         .toList();
   }
 
-  /** Returns whether the home has its own version of a file, which the backup does not replace. */
-  private boolean keepsExistingFile(String path) {
-    return isNeverOverwritten(path) && disk.exists(home.root().resolve(path));
+  /** Returns whether the home keeps its own version of a file, or must not get the backup's. */
+  private boolean skipsFile(String path) {
+    return path.equals(Contents.ORDERS)
+        ? outcome() != Outcome.MOVED
+        : isPermanent(path) && disk.exists(home.root().resolve(path));
   }
 
-  private static boolean isNeverOverwritten(String path) {
+  private static boolean isPermanent(String path) {
     return path.equals("format")
         || path.startsWith("config/")
         || (path.startsWith("signing/") && !path.equals("signing/journal.anchor"));
@@ -308,8 +310,7 @@ public final class Restore {
     for (boolean last : List.of(false, true)) {
       backup.forEach(
           entry -> {
-            if (entry.path().equals(Contents.CONFIGURATION) == last
-                && !keepsExistingFile(entry.path())) {
+            if (entry.path().equals(Contents.CONFIGURATION) == last && !skipsFile(entry.path())) {
               Path path = home.root().resolve(entry.path());
               write(entry, path);
               folders.add(path.resolveSibling(".").normalize());
@@ -321,7 +322,7 @@ public final class Restore {
 
   /** A repeated restore keeps a permanent file, so such a file must appear whole or not at all. */
   private void write(Checksums.Entry entry, Path path) throws IOException {
-    if (isNeverOverwritten(entry.path())) {
+    if (isPermanent(entry.path())) {
       new AtomicFile(disk, path).replaceBy(file -> backup.readVerified(entry, file::append));
     } else if (findOrRegisterDuplicate(entry).filter(first -> tryHardLink(path, first)).isEmpty()) {
       backup.extract(entry, disk, path);

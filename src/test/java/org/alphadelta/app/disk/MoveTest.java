@@ -69,6 +69,26 @@ class MoveTest extends BackupScene {
   }
 
   @Test
+  void onlyTheHomeThatGoesOnSigningGetsTheKeptOrders() throws IOException {
+    Files.writeString(new HomeLayout(old).orders(), "before the move");
+    Path ordinary = directory.resolve("ordinary");
+    cli.type("backup create %s --home %s", ordinary, old).exitsWith(0);
+    assertThat(new HomeLayout(ordinary.resolve("home")).orders()).doesNotExist();
+    move(backup, old, ticket(fresh)).exitsWith(0);
+    Path other = directory.resolve("other");
+    restore(backup, other).exitsWith(0);
+    assertThat(new HomeLayout(other).orders()).doesNotExist();
+    restore(backup, fresh).exitsWith(0);
+    assertThat(new HomeLayout(fresh).orders()).hasContent("before the move");
+
+    Files.writeString(new HomeLayout(fresh).orders(), "after the move");
+    Path back = directory.resolve("back");
+    move(back, fresh, ticket(old)).exitsWith(0);
+    restore(back, old).exitsWith(0);
+    assertThat(new HomeLayout(old).orders()).hasContent("after the move");
+  }
+
+  @Test
   void aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup() throws IOException {
     Directories.copy(old, fresh);
     move(backup, old, ticket(fresh)).exitsWith(0);
