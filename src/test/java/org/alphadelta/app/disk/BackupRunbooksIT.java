@@ -75,6 +75,8 @@ class BackupRunbooksIT {
     open.push(load);
     load.start();
     await("transfers", () -> load.accepted() > 10);
+    // An earlier copy is already there, as after a rotation.
+    Files.createDirectory(directory.resolve("saved-keys"));
     type(RESTORE, "cp -pR node1/keys", 0);
     type(RESTORE, "adn backup create", 0);
     type(RESTORE, "adn backup verify", 0);
@@ -239,8 +241,8 @@ class BackupRunbooksIT {
   }
 
   private String filled(String word) {
-    return word.endsWith("/keys")
-        ? filled(word.substring(0, word.indexOf('/'))) + "/keys"
+    return word.contains("/keys")
+        ? filled(word.substring(0, word.indexOf('/'))) + word.substring(word.indexOf('/'))
         : words.getOrDefault(word, word);
   }
 
