@@ -41,7 +41,7 @@ final class LateFiles {
               + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
               + " path, or create a home with 'adn init'.");
     }
-    RestartRule.requireResources(home);
+    RestartRule.requireFitToStart(home);
     HomeVolumes.requireLinksOf(home.configDirectory());
   }
 

@@ -52,7 +52,7 @@ public final class SignerServe extends AdnCommand {
   private Exception serveUntilFailure(SignerHome home, List<NodeDialer.Node> targets)
       throws Exception {
     home.requireMounted();
-    RestartRule.requireResources(home.layout());
+    RestartRule.requireFitToStart(home.layout());
     // The directory stays locked until the process ends, because the dialers may still be signing.
     RunningSigner signer = new RunningSigner(home, new SigningService(home), shell());
     Runtime.getRuntime().addShutdownHook(new Thread(signer::releaseClaim, "signer-exit"));

@@ -52,8 +52,12 @@ public final class RestartRule {
 
   private RestartRule() {}
 
-  /** Fails with exit code 13 if the machine lacks descriptors or a volume of this directory. */
-  public static void requireResources(HomeLayout home) {
+  /**
+   * Fails with exit code 10 after a failed sync, and with 13 if the machine lacks descriptors or a
+   * volume of this directory.
+   */
+  public static void requireFitToStart(HomeLayout home) {
+    FailedSync.requireNoneSinceBoot(home);
     Optional<OperatorError> lack = findLack(home);
     if (lack.isPresent()) {
       throw lack.get();
@@ -65,12 +69,16 @@ public final class RestartRule {
     return decide(failure, home).map(Exception.class::cast).orElse(failure);
   }
 
-  /** Returns the exit code and the last line, or empty if the failure keeps its own. */
+  /**
+   * Returns the exit code and the last line, or empty if the failure keeps its own. If it forbids a
+   * restart, it also marks the home.
+   */
   public static Optional<OperatorError> decide(Throwable failure, HomeLayout home) {
     Optional<DiskFailure> call = findInnermost(failure, DiskFailure.class);
     Throwable root = Throwables.getRootCause(failure);
     String what = describeFailedCall(failure);
     if (forbidsRestart(failure)) {
+      FailedSync.mark(home);
       return Optional.of(
           OperatorError.safetyStop(
               "safety stop: " + what + ". See docs/monitoring/damage.md#a-sync-has-failed."));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Makes the disk fail to sync a validator's signing state or write-ahead log. The node must exit
- * with code 10 and a one-line reason, and must continue once the disk works again.
+ * with code 10 and a one-line reason, and must stay down until the next boot.
  */
 @NotInMainnetBuild
 @Simulated
@@ -61,6 +61,13 @@ class FailingSyncIT {
           .startsWith("adn: safety stop: ")
           .contains("sync", failing, "Input/output error");
 
+      // Docker starts it again at once.
+      Path marker = sole.home().resolve("sync-failed");
+      Adn.Outcome again = Adn.process("start", "--home", sole.home().toString());
+      assertThat(again.exitCode()).as(again.err()).isEqualTo(SAFETY_STOP);
+      assertThat(again.err()).contains("a sync has failed", marker.toString());
+
+      Files.writeString(marker, "the id of an earlier boot\n");
       reaches(sole, sole.start(), before + 3);
     }
   }

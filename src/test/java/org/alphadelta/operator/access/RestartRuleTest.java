@@ -66,6 +66,21 @@ class RestartRuleTest {
   }
 
   @Test
+  void onlyAFailedSyncRefusesTheNextStartEvenIfItsMarkerStayedEmpty() throws IOException {
+    HomeLayout layout = new HomeLayout(home);
+    exitCode(new DiskFailure("write", home.resolve("consensus.log"), "Input/output error"));
+    RestartRule.requireFitToStart(layout);
+
+    exitCode(new DiskFailure("sync", home.resolve("consensus.log"), "Input/output error"));
+    assertThatThrownBy(() -> RestartRule.requireFitToStart(layout)).hasMessageContaining("reboot");
+    Files.writeString(layout.failedSyncMarker(), "");
+    assertThatThrownBy(() -> RestartRule.requireFitToStart(layout)).hasMessageContaining("reboot");
+
+    Files.delete(layout.failedSyncMarker());
+    RestartRule.requireFitToStart(layout);
+  }
+
+  @Test
   void aFileThatCouldNotBeOpenedIsNeitherLostNorDamaged() {
     assertThat(exitCode(refusal("sync directory", "signing"))).isEqualTo(ExitCode.NOT_READY);
     assertThat(

@@ -1,6 +1,9 @@
 package org.alphadelta.chaos.nodes;
 
 import com.google.common.collect.Comparators;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
+import org.alphadelta.storage.disk.HomeLayout;
 
 /**
  * Follows one node across its processes. It runs whenever nothing holds it down.
@@ -326,6 +330,7 @@ public final class SupervisedNode {
     onDisk = chains;
     starts++;
     lastSigned.clear();
+    repairFailedSync();
     Process started = launcher.start(home);
     run.computers().attachProcessToHomeComputer(home.path(), started);
     process = Optional.of(started);
@@ -340,6 +345,15 @@ public final class SupervisedNode {
     watcher = Optional.of(new NodeWatcher(run, home, record, this::onResponsive));
     watcher.get().start(chains);
     run.record(new Event.NodeStarted(home.name()));
+  }
+
+  /** Follows the runbook. A disk's fault holds its node down, so it is over by now. */
+  private void repairFailedSync() {
+    try {
+      Files.deleteIfExists(new HomeLayout(home.path()).failedSyncMarker());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
