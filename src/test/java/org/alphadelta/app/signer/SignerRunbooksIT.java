@@ -94,9 +94,8 @@ class SignerRunbooksIT {
             .signState(network.pair().chain(ChainKind.DELTA), validator));
     startSigner();
     upgrade.activate();
-    await("the certificate", () -> signer.run("approvals").path("requests").size() == 1);
-    signer.run("approve", signer.run("approvals").at("/requests/0/id").asString(), "--yes");
     await("the new Alpha", () -> other.ask("/devnet/alpha/block/5?generation=1").isPresent());
+    assertThat(signer.run("approvals").path("requests")).as("the Yes has moved along").isEmpty();
     assertThat(other.hasUpgraded()).isFalse();
 
     recoverSigner();
