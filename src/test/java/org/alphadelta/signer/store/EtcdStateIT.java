@@ -21,6 +21,9 @@ import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdRegister;
 import org.alphadelta.signer.etcd.MemberStates;
 import org.alphadelta.signer.etcd.Register;
+import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.serve.SignerStage;
+import org.alphadelta.signer.state.StateMaintenance;
 import org.alphadelta.signer.state.StateStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -102,6 +105,45 @@ class EtcdStateIT extends StateStoreContract {
     restore.run();
     reopen();
     assertThat(refreshAndFindObstacle()).contains("etcd-rolled-back");
+  }
+
+  @Test
+  void aStaleReadSuspendsNobody() {
+    commit(read(ALPHA), at(ALPHA, 1));
+    DelayingRegister register = new DelayingRegister(connect());
+    register.staleRead = Optional.of(register.read("adn/", Register.Admission.ANY));
+    commit(read(ALPHA), at(ALPHA, 2));
+    store.close();
+
+    store = SharedHomes.open(SignerHome.of(directory.resolve("s1")), register);
+    assertThat(refreshAndFindObstacle()).isEmpty();
+    assertThat(register.staleRead).isEmpty();
+    assertThat(store.readChain(ALPHA)).contains(at(ALPHA, 2));
+  }
+
+  @Test
+  void aDelayedYesCannotOverrideARepeatedNo() throws IOException {
+    store.close();
+    SignerHome home = SignerHome.of(directory.resolve("s1"));
+    try (StateStore empty = SharedHomes.openForRecovery(home, connect())) {
+      StateMaintenance.declareNeverSigned(empty);
+    }
+    DelayingRegister register = new DelayingRegister(connect());
+    try (SignerStage signer = new SignerStage(home, SharedHomes.open(home, register), true)) {
+      signer.approve(Permission.forGenesis(SignerStage.SOURCE.id()));
+      assertThat(signer.answer(TwoSigners.typed(TwoSigners.NO))).isEqualTo(SignerStage.DONE);
+      register.holdsWrites = true;
+      assertThat(signer.answer(TwoSigners.typed(TwoSigners.YES))).isEqualTo(TwoSigners.BUSY);
+      register.holdsWrites = false;
+      signer.service.poll();
+
+      assertThat(signer.answer(TwoSigners.typed(TwoSigners.NO))).isEqualTo(SignerStage.DONE);
+      assertThat(register.lateWrites).isNotEmpty();
+      register.lateWrites.forEach(Runnable::run);
+    } finally {
+      store = open();
+    }
+    assertThat(store.readValidator().signed()).noneMatch(Permission::isAnyYes);
   }
 
   /** etcd's usual rescue, while the other two members may be running beyond a partition. */
