@@ -219,6 +219,9 @@ final class CrashLoop {
                 case NO_PERMISSION -> Optional.of(ExitCode.NOT_READY);
                 case PARAMETERS_GONE, PARAMETERS_DAMAGED -> Optional.empty();
               });
+      if (exit.get() == ExitCode.SAFETY_STOP) {
+        assertThat(new HomeLayout(node.home()).failedSyncMarker().toFile().delete()).isTrue();
+      }
       network.start(node);
     } else if (isBlocked() && kind != UpgradePart.Kind.VOTE) {
       resumeBesideOldChains();

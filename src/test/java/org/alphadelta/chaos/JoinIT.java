@@ -111,6 +111,7 @@ class JoinIT {
     assertThat(joiner.said()).contains("genesis.cache", "Input/output error");
     isNotBlamed(peer);
 
+    Files.delete(directory.resolve("joiner/sync-failed"));
     joiner.start();
     awaitRunning(joiner);
   }

@@ -73,7 +73,7 @@ record UpgradePart(LiveNetwork network, LiveMember node, BooleanSupplier pursue,
         () -> {
           if (node.status().isPresent() && !node.has("governor", "vote-cast")) {
             OperatorCommands.succeeds(
-                "proposal vote %s yes --home %s --yes", upgrade.id(), node.home());
+                "proposal vote %s yes --home %s --yes --timeout 0s", upgrade.id(), node.home());
           }
           return node.has("governor", "readiness-recorded")
               && node.has("succession", "preflighted");
