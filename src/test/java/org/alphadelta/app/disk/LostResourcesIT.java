@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,12 +187,13 @@ class LostResourcesIT {
       Files.createFile(triggers.resolve("consensus.log"));
       await().atMost(SoleValidator.PATIENCE).until(() -> Files.exists(held));
       Files.delete(volume);
-      URI port = URI.create(failing.rest() + "/livez");
+      // A request to a port that is just closing may get no answer until the process ends.
+      URI port = URI.create(failing.rest());
       await()
           .atMost(SoleValidator.PATIENCE)
           .until(
               () ->
-                  catchException(() -> port.toURL().openStream().close())
+                  catchException(() -> new Socket(port.getHost(), port.getPort()).close())
                       instanceof ConnectException);
       Files.delete(held);
 
