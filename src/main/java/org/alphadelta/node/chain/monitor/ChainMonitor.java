@@ -68,6 +68,9 @@ public final class ChainMonitor {
   private int round;
   private long roundBegan;
 
+  /** The last sample, if it has shown a stall. */
+  private Optional<Sample> stalledAt = Optional.empty();
+
   public ChainMonitor(Timeouts timeouts) {
     this.timeouts = timeouts;
   }
@@ -86,6 +89,7 @@ public final class ChainMonitor {
     Stream.of(joined, heard, arrived, excused).forEach(times -> times.keySet().retainAll(members));
     if (members.isEmpty()) {
       watching = false;
+      stalledAt = Optional.empty();
       return Liveness.IDLE;
     }
     if (!watching) {
@@ -119,6 +123,7 @@ public final class ChainMonitor {
     }
     long idle = sample.millis() - advanced;
     boolean stalled = idle > stallThresholdMillis();
+    stalledAt = stalled ? Optional.of(sample) : Optional.empty();
     return new Liveness(
         idle,
         stalled,
@@ -126,6 +131,25 @@ public final class ChainMonitor {
         missing,
         stalled ? findNonVoters(sample) : List.of(),
         livenessTracker.detectNonSigners(sample, missing));
+  }
+
+  /**
+   * Returns the new liveness if a block ends a stall. Until the next sample, the stall would
+   * otherwise be taken for one at the following height, where nobody has voted yet.
+   */
+  public Optional<Liveness> endStall(long newHeight, long millis) {
+    return stalledAt
+        .map(
+            last ->
+                new Sample(
+                    millis,
+                    newHeight,
+                    last.committee(),
+                    0,
+                    Set.of(),
+                    List.of(),
+                    last.votedHeight()))
+        .map(this::recordSampleAndAssessLiveness);
   }
 
   /** Returns the members that have let the round wait for two periods while they were online. */

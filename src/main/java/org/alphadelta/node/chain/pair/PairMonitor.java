@@ -166,12 +166,15 @@ final class PairMonitor {
     now.why().ifPresentOrElse(why -> held.put(now.kind(), why), () -> held.remove(now.kind()));
   }
 
-  /** Notes the signers of a new block, and resets the round that is shown to 0. */
+  /** Notes the signers of a new block, ends a stall, and resets the round that is shown to 0. */
   void onChainAdvanced(ChainLedger.Advanced block) {
     rounds.put(block.kind(), 0);
     Optional.ofNullable(summaries.get(block.kind()))
         .ifPresent(summary -> summary.addTransactions(block.included().size()));
     recordSigners(block.view(), block.signers());
+    monitorFor(block.view())
+        .endStall(block.view().height(), environment.monotonicClock().millis())
+        .ifPresent(now -> liveness.put(block.kind(), now));
   }
 
   private void recordSigners(ChainLedger.View view, Collection<PublicKey> members) {

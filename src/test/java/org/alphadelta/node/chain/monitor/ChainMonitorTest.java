@@ -64,6 +64,18 @@ class ChainMonitorTest {
   }
 
   @Test
+  void blockEndsAStallBeforeTheNextSample() {
+    sample(0, 7, FOUR, 0, 4);
+    assertThat(watch.endStall(7, 100)).isEmpty();
+    assertThat(sample(7_000, 7, FOUR, 0, 3).stalled()).isTrue();
+    Liveness after = watch.endStall(8, 7_100).orElseThrow();
+    assertThat(after.stalled()).isFalse();
+    assertThat(after.missing()).hasSize(1);
+    assertThat(watch.endStall(9, 7_200)).isEmpty();
+    assertThat(sample(13_101, 8, FOUR, 0, 4).stalled()).isTrue();
+  }
+
+  @Test
   void allowsLongerSilenceInLaterRounds() {
     sample(0, 7, FOUR, 10, 4);
     assertThat(sample(14_000, 7, FOUR, 10, 1).missing()).isEmpty();
