@@ -290,6 +290,9 @@ public final class Restore {
       hold.restoringMarker().set(note.toLines());
     }
     HomeSigning.forget(disk, home);
+    if (outcome() == Outcome.MOVED) {
+      new FileTree(disk, home.orders()).delete(); // out of date, even if the backup has none
+    }
     for (Path old : listExistingData()) {
       if (repeated) {
         new FileTree(disk, old).delete();

@@ -88,6 +88,22 @@ class MoveTest extends BackupScene {
     assertThat(new HomeLayout(old).orders()).hasContent("after the move");
   }
 
+  /** The orders may have been given up since, and paid with another nonce. */
+  @Test
+  void aMoveBackDoesNotReviveTheOrdersOfTheRetiredHome() throws IOException {
+    Files.writeString(new HomeLayout(old).orders(), "before the move");
+    move(backup, old, ticket(directory.resolve("lost"))).exitsWith(0);
+    restore(backup, fresh).exitsWith(0);
+    Directories.copy(old.resolve("keys"), fresh.resolve("keys"));
+    recover(fresh).exitsWith(0);
+
+    Path back = directory.resolve("back");
+    move(back, fresh, ticket(old)).exitsWith(0);
+    restore(back, old).exitsWith(0);
+    assertThat(isHeld(old)).isFalse();
+    assertThat(new HomeLayout(old).orders()).doesNotExist();
+  }
+
   @Test
   void aMoveThatIsRestoredLateOrOverLaterSignaturesIsAnOrdinaryBackup() throws IOException {
     Directories.copy(old, fresh);
