@@ -4,6 +4,7 @@ import static org.alphadelta.chaos.check.HandMadeRun.key;
 import static org.alphadelta.chaos.scenario.ChainName.ALPHA;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -257,10 +258,19 @@ class TransferPropertiesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"waits, INVALID", "final, INVALID", "expires, VALID", "outspent, VALID"})
+  @CsvSource({
+    "waits, INVALID",
+    "final, INVALID",
+    "expires, VALID",
+    "outspent, VALID",
+    "ages, VALID"
+  })
   void aPowerCutExcusesAForgottenQueuedTransferOnlyIfItMayHaveBeenDropped(
       String predecessor, Verdict verdict) {
     SignedTransaction first = send(transfer(0, 1, 1, predecessor.equals("expires") ? 3 : 0), "");
+    if (predecessor.equals("ages")) {
+      run.pass(Duration.ofMinutes(30).minusSeconds(1).toMillis());
+    }
     send(transfer(1, 500, 1, 0), "");
     switch (predecessor) {
       case "final" -> run.decide(ALPHA, run.next(ALPHA, first));

@@ -244,8 +244,7 @@ public final class TrueAnswers extends NamedProperty {
                 .anyMatch(
                     one ->
                         one.transaction().equals(transaction())
-                            && (claim.millis() - one.millis > LEAST_LIFETIME_MILLIS
-                                || mayHaveMisjudgedDowntime(one)));
+                            && mayHaveExpired(one, claim.millis()));
         case "mempool-full" ->
             !run.scenario().byzantine().isEmpty()
                 || run.scenario().transfersPerSecond() > LIGHT_LOAD
@@ -274,7 +273,12 @@ public final class TrueAnswers extends NamedProperty {
           || claim.others().stream()
               .filter(one -> one.transaction().sequence() >= first)
               .filter(one -> one.transaction().sequence() < transaction().sequence())
-              .anyMatch(this::hasBecomeInvalid);
+              .anyMatch(
+                  one -> hasBecomeInvalid(one) || mayHaveExpired(one, claim.request().millis));
+    }
+
+    private boolean mayHaveExpired(Request request, long atMillis) {
+      return atMillis - request.millis > LEAST_LIFETIME_MILLIS || mayHaveMisjudgedDowntime(request);
     }
 
     private boolean hasBecomeInvalid(Request request) {
