@@ -28,6 +28,7 @@ import org.alphadelta.harness.LiveNetwork;
 import org.alphadelta.harness.OperatorCommands;
 import org.alphadelta.harness.Processes;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.operator.access.FailedSync;
 import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -220,7 +221,8 @@ final class CrashLoop {
                 case PARAMETERS_GONE, PARAMETERS_DAMAGED -> Optional.empty();
               });
       if (exit.get() == ExitCode.SAFETY_STOP) {
-        assertThat(new HomeLayout(node.home()).failedSyncMarker().toFile().delete()).isTrue();
+        assertThat(FailedSync.markerOfThisBoot(new HomeLayout(node.home())).toFile().delete())
+            .isTrue();
       }
       network.start(node);
     } else if (isBlocked() && kind != UpgradePart.Kind.VOTE) {

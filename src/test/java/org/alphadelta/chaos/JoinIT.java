@@ -22,6 +22,7 @@ import org.alphadelta.harness.JoinerProcess;
 import org.alphadelta.harness.Simulated;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.operator.access.FailedSync;
 import org.alphadelta.protocol.genesis.GenesisAccount;
 import org.alphadelta.protocol.genesis.GenesisGenerator;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -30,6 +31,7 @@ import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.protocol.wire.GoodbyeReason;
 import org.alphadelta.protocol.wire.PeerMessage;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,7 +113,7 @@ class JoinIT {
     assertThat(joiner.said()).contains("genesis.cache", "Input/output error");
     isNotBlamed(peer);
 
-    Files.delete(directory.resolve("joiner/sync-failed"));
+    Files.delete(FailedSync.markerOfThisBoot(new HomeLayout(directory.resolve("joiner"))));
     joiner.start();
     awaitRunning(joiner);
   }

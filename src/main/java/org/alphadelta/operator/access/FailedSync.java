@@ -9,25 +9,30 @@ import org.alphadelta.storage.disk.HomeLayout;
 /**
  * Keeps a node or a signer down after a failed sync, because Docker and Kubernetes restart it
  * whatever its exit code. Until the next boot, Linux may show data that the disk has lost. So the
- * marker names the boot, and needs no sync itself: it has to last only as long as that data.
+ * marker belongs to one boot, and needs no sync itself: it has to last only as long as that data.
  */
-final class FailedSync {
+public final class FailedSync {
   private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private FailedSync() {}
 
+  /** The boot is in the name, because a full or failing disk may lose a new file's content. */
+  public static Path markerOfThisBoot(HomeLayout home) {
+    return home.root().resolve("sync-failed-" + readBootId());
+  }
+
   static void mark(HomeLayout home) {
     try {
-      Files.writeString(home.failedSyncMarker(), readOrEmpty(BOOT_ID));
+      Files.createFile(markerOfThisBoot(home));
     } catch (IOException e) {
-      // The file stays empty, or the disk takes no new files, of which a start needs several.
+      // It exists already, or the disk takes no new files, of which a start needs several.
     }
   }
 
-  /** Fails with exit code 10 unless the home has no marker, or one of another boot. */
+  /** Fails with exit code 10 if the home has a marker of this boot. */
   static void requireNoneSinceBoot(HomeLayout home) {
-    Path marker = home.failedSyncMarker();
-    if (Files.exists(marker) && readOrEmpty(BOOT_ID).startsWith(readOrEmpty(marker))) {
+    Path marker = markerOfThisBoot(home);
+    if (Files.exists(marker)) {
       throw OperatorError.safetyStop(
           "safety stop: a sync has failed since this machine started, so it may show data that the"
               + " disk has lost. Repair the disk and reboot, or mount the volume anew and delete "
@@ -36,11 +41,11 @@ final class FailedSync {
     }
   }
 
-  private static String readOrEmpty(Path file) {
+  private static String readBootId() {
     try {
-      return Files.readString(file);
+      return Files.readString(BOOT_ID).strip();
     } catch (IOException e) {
-      return "";
+      return "unknown";
     }
   }
 }

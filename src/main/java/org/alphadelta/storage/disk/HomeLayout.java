@@ -296,11 +296,6 @@ public record HomeLayout(Path root) {
     return root.resolve("run").resolve("admin.json");
   }
 
-  /** Exists if a sync has failed, and names the boot in which it did. */
-  public Path failedSyncMarker() {
-    return root.resolve("sync-failed");
-  }
-
   /** A copy of the log's newest lines, for {@code adn debug dump}. */
   public Path recentLog() {
     return root.resolve("run").resolve("recent.log");

@@ -11,6 +11,8 @@ import org.alphadelta.app.Adn;
 import org.alphadelta.app.NodeOnAFailingDisk;
 import org.alphadelta.app.SoleValidator;
 import org.alphadelta.harness.Simulated;
+import org.alphadelta.operator.access.FailedSync;
+import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,12 +64,12 @@ class FailingSyncIT {
           .contains("sync", failing, "Input/output error");
 
       // Docker starts it again at once.
-      Path marker = sole.home().resolve("sync-failed");
+      Path marker = FailedSync.markerOfThisBoot(new HomeLayout(sole.home()));
       Adn.Outcome again = Adn.process("start", "--home", sole.home().toString());
       assertThat(again.exitCode()).as(again.err()).isEqualTo(SAFETY_STOP);
       assertThat(again.err()).contains("a sync has failed", marker.toString());
 
-      Files.writeString(marker, "the id of an earlier boot\n");
+      Files.move(marker, marker.resolveSibling("sync-failed-in-an-earlier-boot"));
       reaches(sole, sole.start(), before + 3);
     }
   }

@@ -3,7 +3,9 @@ package org.alphadelta.operator.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -66,18 +68,29 @@ class RestartRuleTest {
   }
 
   @Test
-  void onlyAFailedSyncRefusesTheNextStartEvenIfItsMarkerStayedEmpty() throws IOException {
+  void onlyAFailedSyncRefusesTheNextStart() throws IOException {
     HomeLayout layout = new HomeLayout(home);
     exitCode(new DiskFailure("write", home.resolve("consensus.log"), "Input/output error"));
     RestartRule.requireFitToStart(layout);
 
     exitCode(new DiskFailure("sync", home.resolve("consensus.log"), "Input/output error"));
     assertThatThrownBy(() -> RestartRule.requireFitToStart(layout)).hasMessageContaining("reboot");
-    Files.writeString(layout.failedSyncMarker(), "");
-    assertThatThrownBy(() -> RestartRule.requireFitToStart(layout)).hasMessageContaining("reboot");
 
-    Files.delete(layout.failedSyncMarker());
+    Files.delete(FailedSync.markerOfThisBoot(layout));
     RestartRule.requireFitToStart(layout);
+  }
+
+  /** A full disk or a reset may keep the marker's name, but not its content. */
+  @Test
+  void aMarkerWithoutContentEndsWithItsBoot() throws IOException {
+    Path bootId = Path.of("/proc/sys/kernel/random/boot_id");
+    assumeTrue(Files.isReadable(bootId), "the system names its boots");
+    exitCode(new DiskFailure("sync", home.resolve("consensus.log"), "No space left on device"));
+
+    String marker = Iterables.getOnlyElement(new FileDisk().list(home));
+    Files.delete(home.resolve(marker));
+    Files.createFile(home.resolve(marker.replace(Files.readString(bootId).strip(), "earlier")));
+    RestartRule.requireFitToStart(new HomeLayout(home));
   }
 
   @Test

@@ -179,7 +179,7 @@ class VolumesTest {
     Set<String> others =
         Set.of(
             ("config keys run archive lock format engine volumes signer.conf genesis.cache"
-                    + " admin-tokens.json upgrade-info.json sync-failed")
+                    + " admin-tokens.json upgrade-info.json")
                 .split(" ", -1));
     List<Path> data = new ArrayList<>();
     for (Method method : HomeLayout.class.getDeclaredMethods()) {

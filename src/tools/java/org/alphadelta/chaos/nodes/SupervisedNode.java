@@ -21,6 +21,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.alphadelta.harness.simulator.Simulation;
+import org.alphadelta.operator.access.FailedSync;
 import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SigningStep;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -350,7 +351,7 @@ public final class SupervisedNode {
   /** Follows the runbook. A disk's fault holds its node down, so it is over by now. */
   private void repairFailedSync() {
     try {
-      Files.deleteIfExists(new HomeLayout(home.path()).failedSyncMarker());
+      Files.deleteIfExists(FailedSync.markerOfThisBoot(new HomeLayout(home.path())));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
