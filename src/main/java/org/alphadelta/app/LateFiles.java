@@ -111,6 +111,7 @@ final class LateFiles {
     new StartupWait(say)
         .awaitOrTimeOut(
             () -> HomeLock.findHolder(home).isEmpty(), "another process uses this home");
+    RestartRule.requireFitToStart(home); // that process may have ended with a failed sync
   }
 
   private static Optional<Long> findLockHolder(HomeLayout home) {

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.alphadelta.core.Bytes;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.operator.access.FailedSync;
+import org.alphadelta.storage.disk.AtomicFile;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.HomeLock;
 import org.junit.jupiter.api.Test;
@@ -27,5 +31,22 @@ class LateFilesTest {
       }
       LateFiles.awaitUnlocked(home.archive(), line -> {});
     }
+  }
+
+  @Test
+  void refusesAHomeWhoseSyncHasFailedDuringTheWait(@TempDir Path other) {
+    HomeLayout home = new HomeLayout(other);
+    HomeLock stopping = HomeLock.acquire(home);
+
+    assertThatThrownBy(
+            () ->
+                LateFiles.awaitUnlocked(
+                    home,
+                    waiting -> {
+                      new AtomicFile(new FileDisk(), FailedSync.markerOfThisBoot(home))
+                          .replace(Bytes.EMPTY);
+                      stopping.close();
+                    }))
+        .hasMessageContaining("a sync has failed");
   }
 }
