@@ -161,6 +161,7 @@ public final class FairQueue<T> {
     payOut(nowNanos);
     Share own = all.part(account.group()).part(account.holder());
     own.open--;
+    long lowest = Math.min(-maxDebtNanos, Math.min(0, own.balance) - leastNanos);
     own.balance -= Math.max(costNanos, leastNanos);
     if (own.balance > 0 && own.open == 0) {
       savedNanos = Math.min(burstNanos, savedNanos + own.balance);
@@ -170,7 +171,7 @@ public final class FairQueue<T> {
       savedNanos -= covered;
       own.balance += covered;
     }
-    own.balance = Math.max(own.balance, -Math.max(maxDebtNanos, leastNanos));
+    own.balance = Math.max(own.balance, lowest);
   }
 
   /**

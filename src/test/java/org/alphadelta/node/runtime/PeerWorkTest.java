@@ -72,4 +72,17 @@ class PeerWorkTest {
 
     assertThat(queue.delayUntilNextNanos(now)).contains(price);
   }
+
+  @Test
+  void laterWorkDoesNotForgiveThatPrice() {
+    long price = 3 * PeerWork.MAX_DEBT_NANOS;
+    List.of("first", "second", "third").forEach(work -> add(PeerClass.UNTRUSTED, "stranger", work));
+    var first = queue.poll(now).orElseThrow();
+    var second = queue.poll(now).orElseThrow();
+
+    queue.chargeAtLeast(first, 100 * price, price, now);
+    queue.charge(second, 0, now);
+
+    assertThat(queue.delayUntilNextNanos(now)).contains(price);
+  }
 }
