@@ -56,7 +56,7 @@ final class ServedChains {
   }
 
   boolean isSigningHistoryKnown(GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return state.validator().knowsSignaturesOn(pair, verified);
+    return state.validator().knowsSignaturesOn(pair, verified, heldKeys);
   }
 
   /** Creates the missing states of a pair for which {@link #isSigningHistoryKnown} holds. */
@@ -64,7 +64,7 @@ final class ServedChains {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
       GuardState first = readOrBegin(chain);
-      state.put(state.validator().withServedIfKnown(first.record(), verified));
+      state.put(state.validator().withServedIfKnown(first.record(), verified, heldKeys));
       if (list().chains().contains(chain)) {
         state.put(first);
       }

@@ -92,7 +92,7 @@ public final class StateMaintenance {
                 .ifPresent(chain -> state.put(new GuardState(chain.record(), Optional.of(last))));
           }
           readRecords(state)
-              .forEach(record -> state.put(state.validator().withServedIfKnown(record, List.of())));
+              .forEach(record -> state.put(state.validator().withServedIfKnown(record)));
         });
   }
 

@@ -14,6 +14,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -161,26 +162,49 @@ public record ValidatorState(
     return chains.contains(chain) && history.knowsAllSignatures() && history.hasStarted(chain);
   }
 
-  /** Returns whether the signer knows how far the validator has signed on both chains of a pair. */
-  public boolean knowsSignaturesOn(GenesisPairId pair, List<UpgradeCertificate> verified) {
+  /**
+   * Returns whether the signer knows how far the validator has signed on both chains of a pair.
+   *
+   * @param held the keys that the signer can use now
+   */
+  public boolean knowsSignaturesOn(
+      GenesisPairId pair, List<UpgradeCertificate> verified, List<PublicKey> held) {
     return Stream.of(ChainKind.values())
-        .allMatch(kind -> knowsSignaturesOn(pair.chain(kind), verified));
+        .allMatch(kind -> knowsSignaturesOn(pair.chain(kind), verified, held));
   }
 
-  private boolean knowsSignaturesOn(ChainId chain, List<UpgradeCertificate> verified) {
+  private boolean knowsSignaturesOn(
+      ChainId chain, List<UpgradeCertificate> verified, List<PublicKey> held) {
     return history().knowsAllSignatures()
         && history()
             .canSignOn(
-                chain, chains.contains(chain), () -> verified, committee -> committee.size() == 1);
+                chain,
+                chains.contains(chain),
+                () -> verified,
+                committee -> isSoleMember(committee, held));
+  }
+
+  /** A sibling's key counts, because that signer may have made the block. */
+  private boolean isSoleMember(Committee committee, List<PublicKey> held) {
+    return committee.size() == 1
+        && Stream.concat(Stream.of(held, keys), signers.stream().map(ListedSigner::keys))
+            .flatMap(List::stream)
+            .anyMatch(committee::contains);
+  }
+
+  /** Like the other {@code withServedIfKnown}, where no certificate dates an upgrade. */
+  public ValidatorState withServedIfKnown(SignRecord record) {
+    return withServedIfKnown(record, List.of(), List.of());
   }
 
   /**
    * Returns a state that serves the chain of a record, unless the validator may have signed there
    * beyond that record. The history names a chain by its genesis hash, so no two may share one.
    */
-  public ValidatorState withServedIfKnown(SignRecord record, List<UpgradeCertificate> verified) {
+  public ValidatorState withServedIfKnown(
+      SignRecord record, List<UpgradeCertificate> verified, List<PublicKey> held) {
     ChainId chain = record.chain();
-    if (!knowsSignaturesOn(chain, verified)) {
+    if (!knowsSignaturesOn(chain, verified, held)) {
       return this;
     }
     return edit(

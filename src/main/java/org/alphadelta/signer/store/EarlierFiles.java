@@ -73,7 +73,7 @@ final class EarlierFiles {
                   addDecisions.accept(next);
                 });
     for (SignRecord record : records) {
-      state = state.withServedIfKnown(record, List.of());
+      state = state.withServedIfKnown(record);
     }
     return state;
   }

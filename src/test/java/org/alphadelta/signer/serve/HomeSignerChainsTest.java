@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Sha256;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
@@ -40,6 +41,8 @@ import org.alphadelta.storage.signing.SigningOrigin;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HomeSignerChainsTest {
   private static final ValidatorId OWN = new ValidatorId(Actors.pair(1).publicKey());
@@ -52,13 +55,14 @@ class HomeSignerChainsTest {
 
   private final Disk disk = new FileDisk();
   @TempDir private Path root;
+  private List<PublicKey> keys = List.of(OWN.firstKey());
 
   private HomeLayout home() {
     return new HomeLayout(root);
   }
 
   private HomeSigning state() {
-    return new HomeSigning(disk, home(), List.of(OWN.firstKey()));
+    return new HomeSigning(disk, home(), keys);
   }
 
   @BeforeEach
@@ -180,15 +184,20 @@ class HomeSignerChainsTest {
     assertThat(starts(target)).as("once it has started").isTrue();
   }
 
-  @Test
-  void anUpgradeThatOnlyThisValidatorHasSignedMayBeARepetition() {
+  @ParameterizedTest(
+      name = "signed by key 1, recovered with key {0}, then given key {1}: starts {2}")
+  @CsvSource({"1, 3, false", "2, 1, false", "2, 3, true"})
+  void anUpgradeThatOnlyThisValidatorHasSignedMayBeARepetition(
+      int first, int added, boolean starts) {
+    keys = List.of(Actors.v(first));
     GenesisPair alone = Pairs.testnet(1);
     UpgradeCertificate upgrade =
         Pairs.certificate(alone, Pairs.successor(alone, 1, 1000), 40, List.of(1));
     recover(
         new Recovery(Map.of(upgrade.source().chain(), AT_NINE), upgrade.activation().timeMillis()));
+    keys = List.of(Actors.v(first), Actors.v(added));
 
-    assertThat(startsWith(upgrade)).isFalse();
+    assertThat(startsWith(upgrade)).isEqualTo(starts);
   }
 
   @Test
