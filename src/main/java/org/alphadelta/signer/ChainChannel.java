@@ -70,6 +70,7 @@ public final class ChainChannel implements SignerChannel {
 
   private volatile int signerEpoch;
   private volatile Optional<SignRecord> state = Optional.empty();
+  private volatile Position firstWatermark = Position.NONE;
   private volatile Optional<Refusal> refusal = Optional.empty();
 
   /** All changes of the committee, once the validator has left. */
@@ -129,6 +130,9 @@ public final class ChainChannel implements SignerChannel {
                   signerEpoch = answer.epoch();
                   if (seen.isPresent() && !isLastPage) {
                     throw unavailableError();
+                  }
+                  if (state.isEmpty()) {
+                    firstWatermark = answer.record().watermark();
                   }
                   state = Optional.of(answer.record());
                   clearRefusalUpTo(answer.record().watermark());
@@ -308,6 +312,10 @@ public final class ChainChannel implements SignerChannel {
         .filter(last -> last.reason().code().equals(SignerRefused.CHAINS_LEFT))
         .map(last -> DisabledReason.RECOVERED_LATER)
         .or(() -> state.flatMap(SignRecord::disabledReason));
+  }
+
+  Position firstWatermark() {
+    return firstWatermark;
   }
 
   Optional<SignRecord> state() {

@@ -13,6 +13,7 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.crypto.ValidatorKeys;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.signing.DisabledReason;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.ledger.ChainOrigin;
@@ -88,6 +89,12 @@ public final class SignerChannels {
   /** Returns the signing states as the signer last reported them. */
   public List<SignRecord> states() {
     return channels.values().stream().flatMap(channel -> channel.state().stream()).toList();
+  }
+
+  /** Returns how far the validator had signed before this process, or {@link Position#NONE}. */
+  public Position firstWatermark(ChainId chain) {
+    ChainChannel channel = channels.get(chain);
+    return channel == null ? Position.NONE : channel.firstWatermark();
   }
 
   /** Returns why the signer never signs on a chain again, if it has said so. */

@@ -15,9 +15,15 @@ public final class VoteMeter {
     sinceMillis = nowMillis;
   }
 
-  /** Takes the newest vote that this process has seen, or {@link Position#NONE}. */
-  public HealthSnapshot.SeenVotes recordSample(Position vote, long nowMillis) {
-    if (vote.compareTo(newest) > 0) {
+  /**
+   * Takes the newest vote that this process has seen, or {@link Position#NONE}.
+   *
+   * @param signedEarlier the watermark from before this process. A node that catches up sends the
+   *     votes of that height again, however old they are.
+   */
+  public HealthSnapshot.SeenVotes recordSample(
+      Position vote, Position signedEarlier, long nowMillis) {
+    if (vote.compareTo(newest) > 0 && vote.compareTo(signedEarlier) > 0) {
       newest = vote;
       sinceMillis = nowMillis;
     }

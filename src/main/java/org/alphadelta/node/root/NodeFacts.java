@@ -26,6 +26,7 @@ import org.alphadelta.node.health.VoteMeter;
 import org.alphadelta.node.p2p.PeerConnection;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.p2p.tunnel.Neighbor;
+import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.governance.Approval;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.Proposal;
@@ -187,7 +188,12 @@ final class NodeFacts {
     long now = setup.peers().ticks().millis();
     return voteMeters
         .computeIfAbsent(chain, first -> new VoteMeter(now))
-        .recordSample(setup.environment().metrics().chains().recentVotes().newestOwn(chain), now);
+        .recordSample(
+            setup.environment().metrics().chains().recentVotes().newestOwn(chain),
+            SignerChannels.of(keys)
+                .map(signer -> signer.firstWatermark(chain))
+                .orElse(Position.NONE),
+            now);
   }
 
   static String nameOf(ChainPair.Advanced chain) {
