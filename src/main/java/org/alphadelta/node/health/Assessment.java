@@ -121,8 +121,8 @@ public record Assessment(
   }
 
   /**
-   * Such a node does not even know whether its validator is in the committee. Just after a start,
-   * it has not watched Alpha yet.
+   * Such a node does not even know whether its validator is in the committee. Just after opening a
+   * chain, it has not watched it yet. Only a Delta without blocks may rightly expect none.
    */
   private static boolean mayLackBlocks(HealthSnapshot.Chain chain) {
     Freshness.State state = chain.freshness().state();
@@ -130,7 +130,7 @@ public record Assessment(
         || state == Freshness.State.EMPTY
         || (state == Freshness.State.CURRENT
             && chain.liveness().committee() == 0
-            && chain.name().startsWith(ChainKind.ALPHA.label()));
+            && (chain.height() > 0 || chain.name().startsWith(ChainKind.ALPHA.label())));
   }
 
   /** Of several proposals, the one that can still pass and is decided first matters most. */

@@ -415,7 +415,10 @@ final class StatusBoard {
       case SWITCHING, BLOCKED ->
           shownUpgrade().map(one -> "this node is upgrading: " + one.sentence());
       case RUNNING ->
-          alphaHead(current).isEmpty() ? Optional.of("this node opens Alpha") : Optional.empty();
+          Stream.of(ChainKind.values())
+              .filter(kind -> !chains.containsKey(current.orElseThrow().chain(kind)))
+              .findFirst()
+              .map(kind -> "this node opens " + (kind == ChainKind.ALPHA ? "Alpha" : "Delta"));
     };
   }
 

@@ -164,7 +164,8 @@ class AssessmentTest {
     for (HealthSnapshot.Chain chain :
         List.of(
             with(outside, "freshness", Freshness.of(Freshness.State.EMPTY)),
-            with(outside, "liveness", Liveness.IDLE))) {
+            with(outside, "liveness", Liveness.IDLE),
+            with(with(outside, "name", "delta g0"), "liveness", Liveness.IDLE))) {
       assertThat(assessEarly(with(HEALTHY, "chains", List.of(chain))).health())
           .isEqualTo(HealthLevel.UNKNOWN);
     }
