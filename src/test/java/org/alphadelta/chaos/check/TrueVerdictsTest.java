@@ -10,6 +10,7 @@ import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.protocol.consensus.message.ConsensusMessage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,9 +52,31 @@ class TrueVerdictsTest {
       run.grow(ALPHA, 1);
       run.add(says(node, claim));
     }
-    run.pass(1_000L * idleSeconds);
+    for (int second = 0; second < idleSeconds; second++) {
+      run.pass(1_000);
+      asksAPeer(run, node);
+    }
     run.add(says(node, claim));
 
     assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest(name = "peers for the last {0} s of a stall: {1}")
+  @CsvSource({"0, VALID", "5, VALID", "12, INVALID"})
+  void aNodeWithoutPeersMayHaveVotedUnseen(int seconds, Verdict verdict) {
+    HandMadeRun run = new HandMadeRun(Mode.SIM);
+    run.grow(ALPHA, 2);
+    run.pass(30_000);
+    for (int second = 0; second < seconds; second++) {
+      run.pass(1_000);
+      asksAPeer(run, "v1");
+    }
+    run.add(says("v1", "signs"));
+
+    assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
+  }
+
+  private static void asksAPeer(HandMadeRun run, String node) {
+    run.send(node, ALPHA, new ConsensusMessage.HeightQuery(3));
   }
 }

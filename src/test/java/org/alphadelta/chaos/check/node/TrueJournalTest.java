@@ -15,6 +15,8 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.core.chain.FromBlock;
+import org.alphadelta.protocol.ledger.block.Block;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -239,5 +241,14 @@ class TrueJournalTest {
     run.add(new Event.CommandEnded("v4", command, 0, true));
     exit("v4", StopCause.KILLED, FIRST, new Claim.Requested(0, "cast-vote"));
     expect(verdict);
+  }
+
+  @Test
+  void aCertificateThatAWitnessFetchesAfterARestoreDoesNotCount() {
+    run.pass(900);
+    Block first = run.decide(ALPHA, run.next(ALPHA)).block();
+    exit("v1", StopCause.PLANNED, FIRST, STOP, missed("v4", 1, 1, false));
+    run.add(new Event.BlockStored("v1", ALPHA, run.certify(ALPHA, first, 0, "v2", "v3", "v4")));
+    expect(Verdict.VALID);
   }
 }

@@ -34,6 +34,7 @@ import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.condition.ConditionCode;
+import org.alphadelta.protocol.consensus.message.CommitCertificate;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 
 /**
@@ -135,6 +136,9 @@ public final class TrueJournal extends NamedProperty {
   private final Set<Vote> votes = new HashSet<>();
   private final SetMultimap<String, Vote> certified = HashMultimap.create();
 
+  /** The nodes, chains and heights whose first certificate is in {@link #certified}. */
+  private final Set<List<Object>> hasCertificate = new HashSet<>();
+
   public TrueJournal() {
     super(
         "true-journal",
@@ -171,22 +175,23 @@ public final class TrueJournal extends NamedProperty {
           when run.isHonest(e.node())
               && listMachines(e.node(), run).noneMatch(run::hadDiskDamage) ->
           recordJournalRead(e, run);
-      case Event.BlockStored e ->
-          e.block()
-              .certificate()
-              .ifPresent(
-                  commit ->
-                      commit
-                          .signatures()
-                          .forEach(
-                              one ->
-                                  certified.put(
-                                      e.node(),
-                                      new Vote(
-                                          run.nameOf(one.validator()),
-                                          e.chain(),
-                                          commit.height()))));
+      case Event.BlockStored e -> recordCertifiedVotes(e, run);
       default -> {}
+    }
+  }
+
+  /** After a restore, a node may fetch another certificate than the one that it has judged by. */
+  private void recordCertifiedVotes(Event.BlockStored stored, RunFacts run) {
+    for (CommitCertificate commit : stored.block().certificate().stream().toList()) {
+      if (hasCertificate.add(List.of(stored.node(), stored.chain(), commit.height()))) {
+        commit
+            .signatures()
+            .forEach(
+                one ->
+                    certified.put(
+                        stored.node(),
+                        new Vote(run.nameOf(one.validator()), stored.chain(), commit.height())));
+      }
     }
   }
 

@@ -11,6 +11,7 @@ import org.alphadelta.chaos.check.RunFacts;
 import org.alphadelta.chaos.check.Sighting;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Roster;
+import org.alphadelta.chaos.history.Transmission;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.protocol.consensus.message.Position;
 
@@ -39,7 +40,19 @@ public final class TrueVerdicts extends NamedProperty {
   /** A validator's newest signature, and since when it has left out no height. */
   private record Streak(Position newest, long newestMillis, Moment since) {}
 
+  /** A time in which a node has had peers on a chain, and so could show its signatures. */
+  private record Contact(long sinceMillis, long newestMillis) {
+    boolean lastsUntil(long millis) {
+      return millis - newestMillis < SILENT_MILLIS;
+    }
+
+    Contact followedBy(Contact next) {
+      return lastsUntil(next.sinceMillis) ? new Contact(sinceMillis, next.newestMillis) : next;
+    }
+  }
+
   private final Map<Key, Streak> streaks = new HashMap<>();
+  private final Map<Key, Contact> contacts = new HashMap<>();
 
   /** Since when each node has said "unknown" although it had the newest blocks. */
   private final Map<Key, Moment> evasions = new HashMap<>();
@@ -74,6 +87,11 @@ public final class TrueVerdicts extends NamedProperty {
   public void onEvent(Event event, RunFacts run, PropertyFindings findings) {
     if (event instanceof Event.NodeStopped stop) {
       evasions.keySet().removeIf(key -> key.name().equals(stop.node()));
+    } else if (event instanceof Event.MessageSent(var _, Transmission sent)) {
+      Contact now = new Contact(run.millis(), run.millis());
+      sent.chain()
+          .ifPresent(
+              chain -> contacts.merge(new Key(chain, sent.from()), now, Contact::followedBy));
     } else if (event instanceof Event.VerdictReported report && run.isHonest(report.node())) {
       for (ObservedChain chain : run.chains()) {
         findings.checked();
@@ -112,8 +130,7 @@ public final class TrueVerdicts extends NamedProperty {
         : Optional.empty();
   }
 
-  private static boolean isSilent(
-      Roster.Node node, Streak streak, ObservedChain chain, RunFacts run) {
+  private boolean isSilent(Roster.Node node, Streak streak, ObservedChain chain, RunFacts run) {
     long height = chain.height();
     long quietMillis = run.millis() - streak.newestMillis();
     if (!node.isIn(chain.committee(height + 1))
@@ -124,8 +141,18 @@ public final class TrueVerdicts extends NamedProperty {
     boolean isStalled =
         chain.firstStoredMillis(height).filter(at -> run.millis() - at >= stallMillis).isPresent();
     return isStalled
-        ? streak.newest().height() <= height && quietMillis >= stallMillis
+        ? streak.newest().height() <= height
+            && quietMillis >= stallMillis
+            && hasHadPeers(node, chain, run)
         : height - streak.newest().height() >= SILENT_BLOCKS && quietMillis >= SILENT_MILLIS;
+  }
+
+  /** The history lacks the votes of a node that had nobody to send them to. */
+  private boolean hasHadPeers(Roster.Node node, ObservedChain chain, RunFacts run) {
+    Contact contact = contacts.get(new Key(chain.name(), node.name()));
+    return contact != null
+        && contact.lastsUntil(run.millis())
+        && contact.newestMillis() - contact.sinceMillis() >= SILENT_MILLIS;
   }
 
   private static boolean isSigning(Streak streak, ObservedChain chain, RunFacts run) {
