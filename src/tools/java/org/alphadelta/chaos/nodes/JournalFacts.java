@@ -34,15 +34,18 @@ record JournalFacts(Homes homes, NodeHome node) {
 
   /** Returns the event for a record, or empty if the history has no use for it. */
   Optional<Event> toEvent(EventJson record) {
-    String manifest = record.manifest();
-    if (manifest.startsWith(Streams.SUCCESSION + ".")) {
-      String kind = EventCodecs.kindOf(manifest);
-      return (kind.equals("blocked")
-              ? Optional.of(UpgradeStep.ANNOUNCED)
-              : Labeled.of(UpgradeStep.class, kind))
-          .map(step -> new Event.UpgradeStepReached(node.name(), step));
+    return toUpgradeStep(record.manifest()).or(() -> decode(record).flatMap(this::toEvent));
+  }
+
+  Optional<Event> toUpgradeStep(String manifest) {
+    if (!manifest.startsWith(Streams.SUCCESSION + ".")) {
+      return Optional.empty();
     }
-    return decode(record).flatMap(this::toEvent);
+    String kind = EventCodecs.kindOf(manifest);
+    return (kind.equals("blocked")
+            ? Optional.of(UpgradeStep.ANNOUNCED)
+            : Labeled.of(UpgradeStep.class, kind))
+        .map(step -> new Event.UpgradeStepReached(node.name(), step));
   }
 
   private Optional<Event> toEvent(Canonical journaled) {

@@ -24,6 +24,7 @@ import org.alphadelta.chaos.scenario.PairName;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
+import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.node.api.json.JournalApi.EventJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.api.json.NodeApi;
@@ -280,6 +281,21 @@ final class NodeWatcher implements AutoCloseable {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
       }
     }
+  }
+
+  /**
+   * Runs on a simulated node's own thread. The event stream is up to a quarter of a second late,
+   * and a whole swap may take less. The node waits a moment, so that a fault comes before its next
+   * step.
+   */
+  void onJournaled(JournalRecord written) {
+    new JournalFacts(run.homes(), node)
+        .toUpgradeStep(written.manifest())
+        .ifPresent(
+            step -> {
+              runOnLoopUnlessClosed(() -> record.onJournalEvent(step, written.payload()));
+              LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            });
   }
 
   private void runOnLoopUnlessClosed(Runnable action) {

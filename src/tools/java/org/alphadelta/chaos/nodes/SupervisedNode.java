@@ -19,6 +19,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.StopCause;
 import org.alphadelta.chaos.scenario.ChainName;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.harness.simulator.JournalCalls;
 import org.alphadelta.harness.simulator.SimulatedProcess;
 import org.alphadelta.harness.simulator.Simulation;
 import org.alphadelta.operator.access.FailedSync;
@@ -345,6 +346,8 @@ public final class SupervisedNode {
     var unused = started.onExit().thenRun(() -> run.loop().execute(() -> onExited(started)));
     watcher = Optional.of(new NodeWatcher(run, home, record, this::onResponsive));
     watcher.get().start(chains);
+    simulatedProcess()
+        .ifPresent(node -> JournalCalls.tapJournal(node, watcher.orElseThrow()::onJournaled));
     run.record(new Event.NodeStarted(home.name()));
   }
 

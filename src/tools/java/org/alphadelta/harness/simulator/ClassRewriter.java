@@ -57,6 +57,7 @@ final class ClassRewriter extends ClassVisitor {
           CryptoCalls.class,
           FileCalls.class,
           HttpCalls.class,
+          JournalCalls.class,
           LibraryCalls.class,
           Monitors.class,
           OrderCalls.class,
