@@ -49,6 +49,7 @@ final class RivalProposals implements Narrator, Function<Path, String> {
 
   private int number;
   private String rival = "";
+  private long activationHeight;
 
   /** Runs the scenario on whole simulated nodes, with these classes in place of the real ones. */
   static Result run(List<Path> edited, Path directory) {
@@ -79,7 +80,9 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   @Override
   public void beforeOperation(OperationCall operation, Scene scene) {
     switch (++number) {
-      case 1, 2 -> rival = propose(scene, "set-role", scene.node("v3").address(), "public");
+      case 1 -> rival = proposeRival(scene);
+      case 2 ->
+          voteAndAwaitBlocks(scene, "v2", proposeRival(scene)); // one Yes, where three are needed
       case 4 -> approveUpgrade(scene);
       case 5 -> electAbsentNewcomer(scene);
       default -> {}
@@ -90,8 +93,23 @@ final class RivalProposals implements Narrator, Function<Path, String> {
   @Override
   public void afterOperation(OperationCall operation, Scene scene) {
     if (number == 1) {
-      vote(scene, "v3", rival);
+      voteAndAwaitBlocks(scene, "v3", rival);
     }
+  }
+
+  private static String proposeRival(Scene scene) {
+    return propose(scene, "set-role", scene.node("v3").address(), "public");
+  }
+
+  private static void voteAndAwaitBlocks(Scene scene, String node, String id) {
+    vote(scene, node, id);
+    awaitHeight(scene, scene.height(ChainName.ALPHA) + 5);
+  }
+
+  private static void awaitHeight(Scene scene, long height) {
+    scene.await(
+        "height " + height,
+        () -> Optional.of(scene.height(ChainName.ALPHA)).filter(now -> now >= height));
   }
 
   private static String propose(Scene scene, Object... change) {
@@ -119,20 +137,21 @@ final class RivalProposals implements Narrator, Function<Path, String> {
     }
   }
 
-  private static void approveUpgrade(Scene scene) {
+  private void approveUpgrade(Scene scene) {
+    activationHeight = scene.height(ChainName.ALPHA) + 50;
     Path home = scene.node("v2").home();
     approve(
         scene,
         scene
             .terminal()
-            .adn(
-                "upgrade propose --yes --activation-height %s --home %s",
-                scene.height(ChainName.ALPHA) + 50, home)
+            .adn("upgrade propose --yes --activation-height %s --home %s", activationHeight, home)
             .findPath("proposal_id")
             .asString());
   }
 
-  private static void electAbsentNewcomer(Scene scene) {
+  /** Waits for the height of the upgrade, which the change before must have lapsed. */
+  private void electAbsentNewcomer(Scene scene) {
+    awaitHeight(scene, activationHeight);
     Path home = scene.node("v5").home();
     Path application = home.resolveSibling("early-application.json");
     scene.terminal().adn("validator apply --name v5 --out %s --home %s", application, home);
