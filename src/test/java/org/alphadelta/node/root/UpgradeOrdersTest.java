@@ -76,6 +76,16 @@ class UpgradeOrdersTest {
   }
 
   @Test
+  void isNotHealthyWithOnlyItsAlpha() {
+    node.order(new UpgradeProtocol.StartAlpha(NEW, Optional.empty()));
+
+    await()
+        .atMost(ActorSystemRun.PATIENCE)
+        .untilAsserted(
+            () -> assertThat(node.status().assessment().headline()).isEqualTo("this node opens Delta"));
+  }
+
+  @Test
   void retriesTheUpgradeAfterFetchingAParameterFile() {
     Bytes file = Bytes.utf8("parameters");
     node.order(new UpgradeProtocol.FetchParameters(Cid.ofContent(file)));
