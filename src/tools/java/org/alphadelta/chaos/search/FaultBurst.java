@@ -104,7 +104,7 @@ record FaultBurst(
           case NOISE -> List.of(drawNoise());
           case PARTITION -> network.members().size() > 1 ? List.of(drawPartition()) : List.of();
           case CRASHES -> dice.properSubset(honest).stream().map(this::drawCrash).toList();
-          case CRASHES_AT_LOCKS -> drawCrashesAtLocks();
+          case CRASHES_AT_LOCKS -> dice.oneIn(2) ? drawCrashesAtLocks() : drawCrashesAfterLocks();
           case BLACKOUT -> drawBlackout();
           case DISK_ERRORS -> List.of(drawDiskError(dice.among(honest)));
           case WRONG_CLOCKS -> drawWrongClocks();
@@ -219,6 +219,19 @@ record FaultBurst(
                   .withFlag("after-next-signature"));
     }
     return rules;
+  }
+
+  /** The precommit has left, and the log keeps an arbitrary part of what has led to it. */
+  private List<RuleDraft> drawCrashesAfterLocks() {
+    Trigger precommit = Trigger.ANY.signing(Optional.of(SigningStep.PRECOMMIT));
+    return dice.sample(3, honest).stream()
+        .map(
+            node ->
+                drawFaultAfterVotes(HostFault.POWER_LOSS, node)
+                    .at(precommit)
+                    .withChancePercent(70)
+                    .lasting(dice.millis(100, 600)))
+        .toList();
   }
 
   private RuleDraft drawFaultAfterPrevotes(HostFault fault, String node) {
