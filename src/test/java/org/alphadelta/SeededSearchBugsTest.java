@@ -68,7 +68,13 @@ class SeededSearchBugsTest {
             edit(
                 "node.chain.pair.PairLifecycle",
                 "head.split().orElseThrow()",
-                "head.split().orElseThrow() + 1")),
+                "head.split().orElseThrow() + 1"),
+            // The signer reads the split for itself, and would correct its node.
+            edit(
+                "signer.guard.ChainGuard",
+                "withLastSignableHeight(header.height())",
+                "withLastSignableHeight(header.height() + 1)"),
+            edit("signer.guard.ChainGuard", "splitHeader().get().height()", "@ + 1")),
         bug(
             "SPEC_MARK_IGNORED",
             SWAP,

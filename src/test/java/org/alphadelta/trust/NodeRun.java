@@ -23,6 +23,7 @@ import org.alphadelta.node.chain.ChainSettings;
 import org.alphadelta.node.chain.blocksync.SyncedChain;
 import org.alphadelta.node.p2p.Recipient;
 import org.alphadelta.node.p2p.mesh.Peers;
+import org.alphadelta.node.runtime.MirroredHome;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.genesis.FollowRule;
@@ -75,7 +76,7 @@ final class NodeRun {
     this.dice = dice;
     actors = new VirtualActors(dice.fork());
     environment =
-        Pairs.ofNewKey(
+        MirroredHome.withSigner(
             new NodeEnvironment(
                 victim.disk(),
                 DurableNode.HOME,

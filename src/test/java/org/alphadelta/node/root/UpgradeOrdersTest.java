@@ -82,7 +82,9 @@ class UpgradeOrdersTest {
     await()
         .atMost(ActorSystemRun.PATIENCE)
         .untilAsserted(
-            () -> assertThat(node.status().assessment().headline()).isEqualTo("this node opens Delta"));
+            () ->
+                assertThat(node.status().assessment().headline())
+                    .isEqualTo("this node opens Delta"));
   }
 
   @Test

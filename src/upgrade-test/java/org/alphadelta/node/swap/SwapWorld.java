@@ -26,6 +26,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
 import org.alphadelta.core.crypto.Ed25519;
 import org.alphadelta.core.crypto.KeyPair;
+import org.alphadelta.node.runtime.MirroredHome;
 import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.protocol.consensus.message.CommitCertificate;

@@ -40,6 +40,8 @@ class SeededBugsTest {
           SeededBugs.DECIDES_ONLY_HERE,
           SeededBugs.NOT_EVALUATED_AGAIN,
           SeededBugs.DUPLICATE_SIGNERS,
+          // The signer keeps the lock's polka, and a power cut may take the other votes anyway.
+          SeededBugs.OTHERS_VOTES_NOT_LOGGED,
           SeededBugs.AHEAD_OF_LEDGER,
           SeededBugs.MARK_OFF_BY_ONE,
           SeededBugs.NO_PAUSE,

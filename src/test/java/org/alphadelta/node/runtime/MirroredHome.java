@@ -1,4 +1,4 @@
-package org.alphadelta.node.swap;
+package org.alphadelta.node.runtime;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,8 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.node.runtime.NodeEnvironment;
-import org.alphadelta.node.runtime.Pairs;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFile;
 import org.alphadelta.storage.disk.FileDisk;
