@@ -74,7 +74,10 @@ class SeededSearchBugsTest {
                 "signer.guard.ChainGuard",
                 "withLastSignableHeight(header.height())",
                 "withLastSignableHeight(header.height() + 1)"),
-            edit("signer.guard.ChainGuard", "splitHeader().get().height()", "@ + 1")),
+            edit(
+                "signer.guard.ChainGuard",
+                "splitHeader().get().height()",
+                "splitHeader().get().height() + 1")),
         bug(
             "SPEC_MARK_IGNORED",
             SWAP,
