@@ -55,8 +55,16 @@ final class ServedChains {
     return heldKeys.contains(key) || state.validator().keys().contains(key);
   }
 
+  /**
+   * A signer that was restored from before a rotation does not know the new key, with which a
+   * hostile node may have had a block signed under any date.
+   */
+  private boolean mayBeOwn(PublicKey key) {
+    return !trustsNode || isOwn(key);
+  }
+
   boolean isSigningHistoryKnown(GenesisPairId pair, List<UpgradeCertificate> verified) {
-    return state.validator().knowsSignaturesOn(pair, verified, heldKeys);
+    return state.validator().knowsSignaturesOn(pair, verified, this::mayBeOwn);
   }
 
   /** Creates the missing states of a pair for which {@link #isSigningHistoryKnown} holds. */
@@ -64,7 +72,7 @@ final class ServedChains {
     for (ChainKind kind : ChainKind.values()) {
       ChainId chain = pair.chain(kind);
       GuardState first = readOrBegin(chain);
-      state.put(state.validator().withServedIfKnown(first.record(), verified, heldKeys));
+      state.put(state.validator().withServedIfKnown(first.record(), verified, this::mayBeOwn));
       if (list().chains().contains(chain)) {
         state.put(first);
       }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -14,7 +15,6 @@ import org.alphadelta.core.Rejection;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
-import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -165,36 +165,28 @@ public record ValidatorState(
   /**
    * Returns whether the signer knows how far the validator has signed on both chains of a pair.
    *
-   * @param held the keys that the signer can use now
+   * @param mayBeOwn tests whether a key may be one of the validator's
    */
   public boolean knowsSignaturesOn(
-      GenesisPairId pair, List<UpgradeCertificate> verified, List<PublicKey> held) {
+      GenesisPairId pair, List<UpgradeCertificate> verified, Predicate<PublicKey> mayBeOwn) {
     return Stream.of(ChainKind.values())
-        .allMatch(kind -> knowsSignaturesOn(pair.chain(kind), verified, held));
+        .allMatch(kind -> knowsSignaturesOn(pair.chain(kind), verified, mayBeOwn));
   }
 
   private boolean knowsSignaturesOn(
-      ChainId chain, List<UpgradeCertificate> verified, List<PublicKey> held) {
+      ChainId chain, List<UpgradeCertificate> verified, Predicate<PublicKey> mayBeOwn) {
     return history().knowsAllSignatures()
         && history()
             .canSignOn(
                 chain,
                 chains.contains(chain),
                 () -> verified,
-                committee -> isSoleMember(committee, held));
-  }
-
-  /** A sibling's key counts, because that signer may have made the block. */
-  private boolean isSoleMember(Committee committee, List<PublicKey> held) {
-    return committee.size() == 1
-        && Stream.concat(Stream.of(held, keys), signers.stream().map(ListedSigner::keys))
-            .flatMap(List::stream)
-            .anyMatch(committee::contains);
+                committee -> committee.size() == 1 && committee.keys().stream().allMatch(mayBeOwn));
   }
 
   /** Like the other {@code withServedIfKnown}, where no certificate dates an upgrade. */
   public ValidatorState withServedIfKnown(SignRecord record) {
-    return withServedIfKnown(record, List.of(), List.of());
+    return withServedIfKnown(record, List.of(), key -> true);
   }
 
   /**
@@ -202,9 +194,9 @@ public record ValidatorState(
    * beyond that record. The history names a chain by its genesis hash, so no two may share one.
    */
   public ValidatorState withServedIfKnown(
-      SignRecord record, List<UpgradeCertificate> verified, List<PublicKey> held) {
+      SignRecord record, List<UpgradeCertificate> verified, Predicate<PublicKey> mayBeOwn) {
     ChainId chain = record.chain();
-    if (!knowsSignaturesOn(chain, verified, held)) {
+    if (!knowsSignaturesOn(chain, verified, mayBeOwn)) {
       return this;
     }
     return edit(

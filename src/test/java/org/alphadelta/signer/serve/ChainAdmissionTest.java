@@ -50,7 +50,11 @@ import org.alphadelta.protocol.ledger.proof.CommitteeChange;
 import org.alphadelta.signer.CertifiedHeader;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.policy.Permission;
+import org.alphadelta.signer.state.StateMaintenance;
+import org.alphadelta.signer.state.StateStore;
+import org.alphadelta.signer.store.SignerHome;
 import org.alphadelta.signer.store.SignerLog;
+import org.alphadelta.signer.store.SignerSettings;
 import org.alphadelta.storage.disk.FileTree;
 import org.alphadelta.storage.signing.Recovery;
 import org.junit.jupiter.api.AfterEach;
@@ -150,6 +154,32 @@ class ChainAdmissionTest {
     assertThat(signer.send(CERTIFICATE)).isEqualTo(DONE);
     signer.restart();
     assertUpgraded(signer);
+  }
+
+  /** Key 1 stands for a rotation that the signer's backup lacks, and its operator adds later. */
+  @Test
+  void aRecoveredSignerDistrustsTheDateOfASoleMemberWhoseKeyItLacks() throws IOException {
+    GenesisPair alone = Pairs.testnet(1);
+    GenesisPair target = Pairs.successor(alone, 1, 1000);
+    UpgradeCertificate upgrade = Pairs.certificate(alone, target, ACTIVATION, List.of(1));
+    SignerHome restored =
+        new SignerHome(signer.home.disk(), directory.resolve("restored"), signer.home.clock());
+    restored.write(
+        new SignerSettings(NetworkId.TESTNET, List.of(SignerStage.settings().keys().getLast())));
+    try (StateStore store = restored.openState()) {
+      Map<ChainId, Position> source = Map.of(upgrade.source().chain(), Position.NONE);
+      StateMaintenance.recover(
+          store, new Recovery(source, upgrade.activation().timeMillis()), List.of());
+    }
+
+    try (SigningService service = new SigningService(restored)) {
+      assertThat(SignerStage.code(service.importCertificateOrGenesis(true, upgrade.canonical())))
+          .isEqualTo(NO_STATE);
+    }
+    assertThatThrownBy(
+            () ->
+                ChainAdmission.requireSigningHistoryKnown(restored, target.id(), List.of(upgrade)))
+        .isInstanceOf(OperatorError.class);
   }
 
   @Test
