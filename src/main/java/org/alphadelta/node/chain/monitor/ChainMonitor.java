@@ -145,7 +145,7 @@ public final class ChainMonitor {
                     millis,
                     newHeight,
                     last.committee(),
-                    0,
+                    last.round(), // the members have sent their messages at that round's pace
                     Set.of(),
                     List.of(),
                     last.votedHeight()))

@@ -76,6 +76,16 @@ class ChainMonitorTest {
   }
 
   @Test
+  void theEndOfAStallInALateRoundMakesNobodyAbsent() {
+    sample(0, 7, FOUR, 10, 4);
+    Liveness stall = sample(7_000, 7, FOUR, 10, 1);
+    assertThat(stall.stalled()).isTrue();
+    assertThat(stall.missing()).isEmpty();
+
+    assertThat(watch.endStall(8, 7_100).orElseThrow().missing()).isEmpty();
+  }
+
+  @Test
   void allowsLongerSilenceInLaterRounds() {
     sample(0, 7, FOUR, 10, 4);
     assertThat(sample(14_000, 7, FOUR, 10, 1).missing()).isEmpty();
