@@ -105,6 +105,17 @@ class ChainChannelTest {
         .containsExactly(changes, List.of(split.asChange()));
   }
 
+  @Test
+  void keepsTheWatermarkOfTheFirstRecall() {
+    connect();
+    for (SignRecord record : List.of(FRESH.covering(7), FRESH.covering(8))) {
+      SignerChannel.Reply<SignRecord> reply = channel.requestSigningState(Optional.empty());
+      answer.complete(new SignerMessage.State(record, 0));
+      assertThat(reply.poll()).contains(record);
+    }
+    assertThat(channels.firstWatermark(ORIGIN.chain())).isEqualTo(FRESH.covering(7).watermark());
+  }
+
   private void refusePrevote() {
     SignerChannel.Reply<Signature> refused = channel.requestSignature(PREVOTE);
     answer.complete(new SignerMessage.Refused("no", "No."));
