@@ -61,9 +61,9 @@ class TrueVerdictsTest {
     assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
   }
 
-  @ParameterizedTest(name = "peers for the last {0} s of a stall: {1}")
-  @CsvSource({"0, VALID", "5, VALID", "12, INVALID"})
-  void aNodeWithoutPeersMayHaveVotedUnseen(int seconds, Verdict verdict) {
+  @ParameterizedTest(name = "peers for the last {0} s of a stall, says {1}: {2}")
+  @CsvSource({"0, signs, VALID", "5, signs, VALID", "12, signs, INVALID", "0, healthy, INVALID"})
+  void aNodeWithoutPeersMayHaveVotedUnseen(int seconds, String claim, Verdict verdict) {
     HandMadeRun run = new HandMadeRun(Mode.SIM);
     run.grow(ALPHA, 2);
     run.pass(30_000);
@@ -71,7 +71,7 @@ class TrueVerdictsTest {
       run.pass(1_000);
       asksAPeer(run, "v1");
     }
-    run.add(says("v1", "signs"));
+    run.add(says("v1", claim));
 
     assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
   }

@@ -116,7 +116,7 @@ public final class TrueVerdicts extends NamedProperty {
             new Streak(Position.NONE, 0, new Moment(0, 0)));
     boolean isEvasive = recordEvasion(report, chain, run);
     if (isSilent(node, streak, chain, run)) {
-      if (report.signing().contains(chain.name())) {
+      if (report.signing().contains(chain.name()) && !mayHaveVotedUnseen(node, chain, run)) {
         return Optional.of("said that its validator signs, although that was silent");
       } else if (report.healthy()
           && run.operations().pairOf(report.node()) == chain.name().pair()) {
@@ -130,24 +130,35 @@ public final class TrueVerdicts extends NamedProperty {
         : Optional.empty();
   }
 
-  private boolean isSilent(Roster.Node node, Streak streak, ObservedChain chain, RunFacts run) {
+  private static boolean isSilent(
+      Roster.Node node, Streak streak, ObservedChain chain, RunFacts run) {
     long height = chain.height();
     long quietMillis = run.millis() - streak.newestMillis();
     if (!node.isIn(chain.committee(height + 1))
         || !node.isIn(chain.committee(Math.max(1, height - SILENT_BLOCKS)))) {
       return false;
     }
-    long stallMillis = STALL_MILLIS + 5 * chain.parameters(height + 1).blockIntervalMillis();
-    boolean isStalled =
-        chain.firstStoredMillis(height).filter(at -> run.millis() - at >= stallMillis).isPresent();
-    return isStalled
-        ? streak.newest().height() <= height
-            && quietMillis >= stallMillis
-            && hasHadPeers(node, chain, run)
+    return isStalled(chain, run)
+        ? streak.newest().height() <= height && quietMillis >= stallMillis(chain)
         : height - streak.newest().height() >= SILENT_BLOCKS && quietMillis >= SILENT_MILLIS;
   }
 
+  private static long stallMillis(ObservedChain chain) {
+    return STALL_MILLIS + 5 * chain.parameters(chain.height() + 1).blockIntervalMillis();
+  }
+
+  private static boolean isStalled(ObservedChain chain, RunFacts run) {
+    return chain
+        .firstStoredMillis(chain.height())
+        .filter(at -> run.millis() - at >= stallMillis(chain))
+        .isPresent();
+  }
+
   /** The history lacks the votes of a node that had nobody to send them to. */
+  private boolean mayHaveVotedUnseen(Roster.Node node, ObservedChain chain, RunFacts run) {
+    return isStalled(chain, run) && !hasHadPeers(node, chain, run);
+  }
+
   private boolean hasHadPeers(Roster.Node node, ObservedChain chain, RunFacts run) {
     Contact contact = contacts.get(new Key(chain.name(), node.name()));
     return contact != null
