@@ -28,6 +28,7 @@ import org.alphadelta.protocol.governance.Ballot;
 import org.alphadelta.protocol.governance.GovernanceState;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
+import org.alphadelta.protocol.wire.ForeignChain;
 
 /**
  * Everything that the conditions depend on, at one moment.
@@ -166,7 +167,7 @@ public record HealthSnapshot(
       int connected,
       Set<PublicKey> validators,
       int configured,
-      List<String> foreign,
+      List<ForeignChain> foreign,
       Set<PublicKey> detoured,
       List<SlowLink> slow,
       Sentries sentries,

@@ -20,6 +20,7 @@ import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.node.health.HealthSnapshot.Chain;
 import org.alphadelta.protocol.genesis.Pins;
 import org.alphadelta.protocol.governance.Progression;
+import org.alphadelta.protocol.wire.ForeignChain;
 
 /** The conditions of a node's connections, and of its search for a genesis. */
 final class PeerRules {
@@ -185,21 +186,28 @@ final class PeerRules {
   }
 
   private static String describeForeignPeers(HealthSnapshot facts) {
-    List<String> foreign = facts.peers().foreign();
+    List<ForeignChain> foreign = facts.peers().foreign();
     return lenientFormat(
         "this %s node has no peer: %s of its %s configured peers refused it, and claim to run %s",
-        facts.network(), foreign.size(), facts.peers().configured(), listForeignChains(facts));
+        facts.network(), foreign.size(), facts.peers().configured(), joinForeignChains(foreign));
   }
 
-  private static String listForeignChains(HealthSnapshot facts) {
+  private static String joinForeignChains(List<ForeignChain> chains) {
     return ConditionRules.joinTruncated(
-        facts.peers().foreign().stream().distinct().toList(), " or ", text -> text);
+        chains.stream().distinct().toList(), " or ", ForeignChain::description);
+  }
+
+  /** Returns the chains of refusing peers to which an upgrade may have led. */
+  private static List<ForeignChain> findPossibleSuccessors(HealthSnapshot facts) {
+    return Progression.isNeverUpgraded(facts.network())
+        ? List.of()
+        : facts.peers().foreign().stream().filter(ForeignChain::mayBeLater).toList();
   }
 
   /** A refusal proves nothing, so the node cannot tell a missed upgrade from a wrong peer. */
   private static String adviseOnForeignPeers(HealthSnapshot facts) {
     String check = "that adn.p2p.peers and the pin file belong to the same network.";
-    if (Progression.isNeverUpgraded(facts.network())) {
+    if (findPossibleSuccessors(facts).isEmpty()) {
       return "Check " + check;
     }
     return "If this network has been upgraded, "
@@ -212,14 +220,14 @@ final class PeerRules {
 
   /** Nodes that have missed the same upgrade are each other's peers, and see only a stall. */
   static String describePossibleUpgrade(HealthSnapshot facts) {
+    List<ForeignChain> later = findPossibleSuccessors(facts);
     return facts.peers().connected() == 0
-            || facts.peers().foreign().isEmpty()
+            || later.isEmpty()
             || facts.upgrades().missed().isPresent()
-            || Progression.isNeverUpgraded(facts.network())
         ? ""
         : lenientFormat(
             "; configured peers claim to run %s, so if this network has been upgraded, run %s with one of them",
-            listForeignChains(facts), UpgradeRules.FOLLOW_NODE);
+            joinForeignChains(later), UpgradeRules.FOLLOW_NODE);
   }
 
   private static Condition genesisSearchCondition(

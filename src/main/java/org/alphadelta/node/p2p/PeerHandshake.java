@@ -1,17 +1,14 @@
 package org.alphadelta.node.p2p;
 
-import static com.google.common.base.Strings.lenientFormat;
-
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.alphadelta.core.Labeled;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.p2p.socket.Silence;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.Handshake;
 import org.alphadelta.protocol.wire.HandshakeMessage;
 import org.alphadelta.protocol.wire.HandshakeRejection;
@@ -36,7 +33,7 @@ final class PeerHandshake {
   private final Consumer<Duration> closeAfter;
   private Optional<Handshake> handshake = Optional.empty();
   private Optional<String> failure = Optional.empty();
-  private Optional<String> foreign = Optional.empty();
+  private Optional<ForeignChain> foreign = Optional.empty();
   private HandshakeState state = new HandshakeState.AwaitsHello();
 
   /** The connections when the handshake began. It is emptied at the end, to let closed ones go. */
@@ -228,7 +225,10 @@ final class PeerHandshake {
 
   private void onHandshakeFailed(HandshakeRejection rejection) {
     failure = Optional.of("the handshake failed: " + rejection.sentence());
-    foreign = describeForeignChain(rejection);
+    if (rejection instanceof HandshakeRejection.RefusedByPeer(var refusal)
+        && origin instanceof ConnectionOrigin.Dialed dialed) {
+      foreign = ForeignChain.of(refusal, dialed.attempt().wanted());
+    }
     log.logHandshakeFailure(rejection);
     if (rejection instanceof HandshakeRejection.RefusedByPeer byPeer
         && byPeer.refusal().code() == RefusalCode.WRONG_GENESIS) {
@@ -249,26 +249,6 @@ final class PeerHandshake {
       }
     }
     closeAfter.accept(Peer.GOODBYE_TIME);
-  }
-
-  /** Describes the other network or genesis that a refusal names, without the peer's own words. */
-  private static Optional<String> describeForeignChain(HandshakeRejection rejection) {
-    if (!(rejection instanceof HandshakeRejection.RefusedByPeer(var refusal))) {
-      return Optional.empty();
-    }
-    if (refusal.code() == RefusalCode.WRONG_NETWORK) {
-      return Optional.of(
-          Labeled.of(NetworkId.class, refusal.expected())
-              .map(NetworkId::label)
-              .orElse("another network"));
-    }
-    return refusal
-        .held()
-        .map(
-            pair ->
-                lenientFormat(
-                    "%s g%s with genesis %s",
-                    pair.network(), pair.generation(), pair.alpha().brief()));
   }
 
   private static boolean isOfLaterNetwork(Optional<GenesisPairId> held, Wanted wanted) {

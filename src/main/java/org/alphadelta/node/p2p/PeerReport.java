@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.ListenAddress;
 
 /** A fact about its connection that a {@link Peer} reports to the actor that started it. */
@@ -46,7 +47,7 @@ public sealed interface PeerReport {
    * A dial has ended before its handshake was complete. {@code reason} is for the operator. {@code
    * foreign} says what the node runs, if it has refused this node's network or genesis.
    */
-  record DialFailed(ListenAddress address, String reason, Optional<String> foreign)
+  record DialFailed(ListenAddress address, String reason, Optional<ForeignChain> foreign)
       implements PeerReport {}
 
   /** A dial was given up, because it has led to a node that is already connected. */

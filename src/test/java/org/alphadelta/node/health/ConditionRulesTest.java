@@ -42,6 +42,7 @@ import org.alphadelta.protocol.governance.ChangeStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.Samples;
 import org.junit.jupiter.api.Test;
 
@@ -101,7 +102,12 @@ class ConditionRulesTest {
                         new HealthSnapshot.Signing(
                             91, 0, 0, 0, Optional.empty(), Optional.empty(), SampleFacts.QUIET)))))
         .isEmpty();
-    assertThat(codes(with(HEALTHY, "peers", with(HEALTHY.peers(), "foreign", List.of("devnet")))))
+    assertThat(
+            codes(
+                with(
+                    HEALTHY,
+                    "peers",
+                    with(HEALTHY.peers(), "foreign", List.of(new ForeignChain("devnet", false))))))
         .as("one peer stayed behind in an upgrade")
         .isEmpty();
   }
@@ -237,11 +243,24 @@ class ConditionRulesTest {
         with(
             SampleFacts.HEALTHY,
             "peers",
-            with(SampleFacts.NO_PEERS, "foreign", List.of("mainnet")));
+            with(SampleFacts.NO_PEERS, "foreign", List.of(new ForeignChain("mainnet", true))));
     assertThat(found(with(alone, "network", NetworkId.TESTNET)))
         .anyMatch(one -> one.nextStep().contains("'adn upgrade follow --node URL'"));
     assertThat(found(with(alone, "network", NetworkId.MAINNET)))
         .noneMatch(one -> one.nextStep().contains("upgrade follow"));
+  }
+
+  @Test
+  void advisesToFollowOnlyAPeerOfLaterChains() {
+    HealthSnapshot stalled = with(SampleFacts.causing(CHAIN_STALLED), "network", NetworkId.TESTNET);
+    for (HealthSnapshot.Peers peers : List.of(stalled.peers(), SampleFacts.NO_PEERS)) {
+      for (boolean isLater : List.of(true, false)) {
+        var refused = with(peers, "foreign", List.of(new ForeignChain("other chains", isLater)));
+        assertThat(found(with(stalled, "peers", refused)))
+            .filteredOn(one -> (one.sentence() + one.nextStep()).contains("upgrade follow"))
+            .hasSize(isLater ? 1 : 0);
+      }
+    }
   }
 
   @Test

@@ -44,6 +44,7 @@ import org.alphadelta.protocol.governance.ValidatorChange;
 import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.proof.History;
 import org.alphadelta.protocol.ledger.sync.BlockSync;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.Samples;
 import org.alphadelta.storage.disk.Underway;
 
@@ -242,7 +243,10 @@ public final class SampleFacts {
       case APPROVAL_NEEDED ->
           signer(signerWith(true, List.of("a transfer needs approval"), Optional.empty()));
       case OTHER_NETWORK ->
-          with(joiner(List.of()), "peers", with(NO_PEERS, "foreign", List.of("devnet")));
+          with(
+              joiner(List.of()),
+              "peers",
+              with(NO_PEERS, "foreign", List.of(new ForeignChain("devnet", false))));
       case OTHER_GOVERNORS -> joiner(List.of(v(8), v(9)));
       case SWAP_BLOCKED -> upgrades("blocked", Optional.of(Rejection.of("disk-failed", "chains")));
       case UPGRADE_STALLED -> upgrades("pending", Optional.of(HealthSnapshot.Pending.CERTIFICATE));

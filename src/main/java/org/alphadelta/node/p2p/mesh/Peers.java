@@ -42,6 +42,7 @@ import org.alphadelta.node.runtime.NodeEnvironment;
 import org.alphadelta.node.runtime.WithTimers;
 import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.wire.Destination;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.GoodbyeReason;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.alphadelta.protocol.wire.Scope;
@@ -144,7 +145,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       List<PeerConnection> all,
       Map<PublicKey, Long> sinceMillis,
       Optional<UpgradeAnnouncements> upgrade,
-      List<String> foreign,
+      List<ForeignChain> foreign,
       List<PublicKey> exhausted,
       int fullPeers,
       Optional<SlotUsage> full) {
@@ -272,7 +273,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
                       open.all(),
                       roster.connectedSinceMillis(),
                       served.upgradeAnnouncements(open.all()),
-                      unreachable.describeForeignChains(),
+                      unreachable.listForeignChains(),
                       connector.memory().exhaustedValidators().stream()
                           .filter(served::isMember)
                           .toList(),
@@ -331,7 +332,7 @@ public final class Peers extends AbstractOnMessageBehavior<Peers.Command> {
       case PeerReport.DialFailed(
               ListenAddress address,
               String reason,
-              Optional<String> foreign) -> {
+              Optional<ForeignChain> foreign) -> {
         unreachable.onDialFailed(address, reason, nowMillis());
         unreachable.recordForeignChain(address, foreign);
       }

@@ -2,6 +2,7 @@ package org.alphadelta.node.p2p.mesh;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.ListenAddress;
 
 /**
@@ -27,7 +29,7 @@ final class UnreachablePeers {
   private final Map<ListenAddress, Long> failingSinceMillis = new HashMap<>();
   private final Set<ListenAddress> reported = new HashSet<>();
   private final Set<ListenAddress> own = new HashSet<>();
-  private final Map<ListenAddress, String> foreign = new HashMap<>();
+  private final Map<ListenAddress, ForeignChain> foreign = new HashMap<>();
 
   /** {@code connected} tests whether this node has a working connection to an address's node. */
   UnreachablePeers(
@@ -54,7 +56,7 @@ final class UnreachablePeers {
   }
 
   /** Records which other network or genesis a peer has named in the dial that has just failed. */
-  void recordForeignChain(ListenAddress address, Optional<String> other) {
+  void recordForeignChain(ListenAddress address, Optional<ForeignChain> other) {
     foreign.remove(address);
     if (failingSinceMillis.containsKey(address)) {
       other.ifPresent(what -> foreign.put(address, what));
@@ -62,8 +64,10 @@ final class UnreachablePeers {
   }
 
   /** Returns what each configured peer of another network or genesis runs. */
-  List<String> describeForeignChains() {
-    return foreign.values().stream().sorted().toList();
+  List<ForeignChain> listForeignChains() {
+    return foreign.values().stream()
+        .sorted(Comparator.comparing(ForeignChain::description))
+        .toList();
   }
 
   /**

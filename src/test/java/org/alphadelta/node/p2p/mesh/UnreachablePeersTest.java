@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.alphadelta.protocol.wire.ForeignChain;
 import org.alphadelta.protocol.wire.ListenAddress;
 import org.junit.jupiter.api.Test;
 
@@ -40,15 +41,16 @@ class UnreachablePeersTest {
 
   @Test
   void remembersTheOtherNetworkOfAConfiguredPeerUntilItIsReached() {
+    ForeignChain devnet = new ForeignChain("devnet", false);
     ListenAddress gossiped = new ListenAddress("stranger.example", 4130);
     for (ListenAddress address : List.of(PEER, gossiped)) {
       peers.onDialFailed(address, "refused", 0);
-      peers.recordForeignChain(address, Optional.of("devnet"));
+      peers.recordForeignChain(address, Optional.of(devnet));
     }
-    assertThat(peers.describeForeignChains()).containsExactly("devnet");
+    assertThat(peers.listForeignChains()).containsExactly(devnet);
     connected = true;
     peers.reportReconnected();
-    assertThat(peers.describeForeignChains()).isEmpty();
+    assertThat(peers.listForeignChains()).isEmpty();
   }
 
   @Test
