@@ -15,18 +15,23 @@ from builds import Build, Figure, Plan, in_turn, parse_report, read_port, say, s
 FULL_BLOCK_TRANSFERS = 1000
 FULL_BLOCKS = 200
 BLOCKS_PER_DAY = 43_200
-TURN_SECONDS = 4
+TURN_SECONDS = 6
+
+# After 45 s on two cores, four JVMs still spend a third of their time compiling.
+WARM_UP_OF_FOUR_SECONDS = 150
 
 
 class Load(NamedTuple):
-    """`rate` says how many transfers the client signs ahead for each second."""
+    """`rate` says how many transfers the client signs ahead for each second. `warm_up` comes before the first turn."""
 
     row: str
     figure: str
     options: str
     rate: int
+    warm_up: int = 1
 
-    def describe_phase(self, warm_up: int) -> str:
+    def describe_phase(self, is_first: bool) -> str:
+        warm_up = self.warm_up if is_first else 1
         return f"{self.options},await-answers,warm-up={warm_up},seconds={TURN_SECONDS},sign-ahead={self.rate * (warm_up + TURN_SECONDS)}"
 
 
@@ -46,34 +51,37 @@ def take_turns(build: Build, command: str) -> Generator[Any, None, None]:
         yield parse_report(out.read())
 
 
-def compare_loads(builds: list[Build], plan: Plan, network: str, warm_up: int, loads: list[Load]) -> Iterator[Figure]:
-    """Both networks run at once, but only one is awake. A load's first turn does not count."""
+def compare_loads(sides: list[tuple[Build, str]], plan: Plan, warm_up: int, loads: list[Load]) -> Iterator[Figure]:
+    """Takes the old side and the new, each with its network's options. Both are up, but only one is awake. A load's first turn does not count."""
     phases = [(load, number > 0) for load in loads for number in range(1 + plan.rounds)]
-    command = f"bench agreement --floor-seconds 0 {network} --window 1000 --via batch --await-answers --warm-up {warm_up} --seconds 1"
-    command += "".join(f" --then={load.describe_phase(1)}" for load, _ in phases)
+    command = f"bench agreement --floor-seconds 0 --window 1000 --via batch --await-answers --warm-up {warm_up} --seconds 1"
+    command += "".join(f" --then={load.describe_phase(not counts)}" for load, counts in phases)
     with contextlib.ExitStack() as running:
-        *_, reports = zip(*(running.enter_context(contextlib.closing(take_turns(build, command))) for build in builds))
-    for build, report in zip(builds, reports):
+        *_, reports = zip(*(running.enter_context(contextlib.closing(take_turns(build, f"{command} {network}"))) for build, network in sides))
+    for side, report in zip(("old", "new"), reports):
         for (load, counts), measured in zip(phases, report["then"].values()):
             if counts:
-                yield Figure(load.row, build.side, measured[load.figure])
+                yield Figure(load.row, side, measured[load.figure])
 
 
 def compare_sole(builds: list[Build], plan: Plan) -> Iterator[Figure]:
-    return compare_loads(builds, plan, "--validators 1 --accounts 10000", 20, [Load("sole", "tx_per_second", "window=1000,via=batch", 14_000)])
+    sides = [(build, "--validators 1 --accounts 10000") for build in builds]
+    return compare_loads(sides, plan, 20, [Load("sole", "tx_per_second", "window=1000,via=batch", 14_000)])
 
 
 def compare_four(builds: list[Build], plan: Plan) -> Iterator[Figure]:
     loads = [
         Load("thousand", "tx_per_second", "window=1000,via=batch", 5000),
         Load("fifty", "tx_per_second", "window=50,via=batch", 2000),
-        Load("latency", "p50_ms", "window=1", 200),
+        Load("latency", "p50_ms", "window=1", 200, warm_up=60),  # Full blocks are too rare to warm the code of a block.
     ]
-    return compare_loads(builds, plan, "--accounts 1000", 45, loads)
+    return compare_loads([(build, "--accounts 1000") for build in builds], plan, WARM_UP_OF_FOUR_SECONDS, loads)
 
 
 def compare_many_accounts(builds: list[Build], plan: Plan) -> Iterator[Figure]:
-    return compare_loads(builds, plan, f"--accounts {plan.size}", 45, [Load("thousand among many", "tx_per_second", "window=1000,via=batch", 4000)])
+    """Both sides are the new build, and the old one has 1,000 accounts."""
+    sides = [(builds[-1], f"--accounts {accounts}") for accounts in (1000, plan.size)]
+    return compare_loads(sides, plan, WARM_UP_OF_FOUR_SECONDS, [Load("thousand among many", "tx_per_second", "window=1000,via=batch", 5000)])
 
 
 def compare_idle(builds: list[Build], plan: Plan) -> Iterator[Figure]:

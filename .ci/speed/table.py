@@ -19,7 +19,7 @@ class Row(NamedTuple):
 ROWS = {
     "sole": Row("one validator, 1,000 outstanding: transfers a second", least=1.25),
     "thousand": Row("four validators, 1,000 outstanding: transfers a second", least=1.1),
-    "thousand among many": Row("the same among many accounts", least=1.1),
+    "thousand among many": Row("the same in this version, with 1,000 accounts (old) and many (new)", least=0.8),
     "fifty": Row("four validators, 50 outstanding: transfers a second", least=0.95),
     "latency": Row("four validators, one outstanding: median latency, ms", most=1.05),
     "catch-up": Row("catching up with full blocks: transfers a second", least=0.95),
