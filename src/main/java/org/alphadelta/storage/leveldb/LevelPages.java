@@ -1,9 +1,9 @@
 package org.alphadelta.storage.leveldb;
 
-import com.google.common.cache.CacheBuilder;
 import com.google.common.collect.Maps;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +19,17 @@ public final class LevelPages {
   private static final int MAX_INDEXES = 32;
 
   private final Path directory;
+
+  /** Guava's cache would add a hundred classes to the start of every command. */
   private final Map<Path, LevelTable.Index> indexes =
-      CacheBuilder.newBuilder()
-          .concurrencyLevel(1)
-          .maximumSize(MAX_INDEXES)
-          .<Path, LevelTable.Index>build()
-          .asMap();
+      Collections.synchronizedMap(
+          new LinkedHashMap<>(MAX_INDEXES, 0.75f, /* accessOrder= */ true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Path, LevelTable.Index> eldest) {
+              return size() > MAX_INDEXES;
+            }
+          });
+
   private Map<Path, Long> logSizes = Map.of();
   private List<Entry> logged = List.of();
 
