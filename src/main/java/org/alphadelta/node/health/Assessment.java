@@ -128,7 +128,8 @@ public record Assessment(
     Freshness.State state = chain.freshness().state();
     return chain.freshness().isBehind(chain.clockAheadMillis())
         || state == Freshness.State.EMPTY
-        || (state == Freshness.State.CURRENT
+        || state == Freshness.State.UNDATED
+        || ((state == Freshness.State.CURRENT || state == Freshness.State.OLD)
             && chain.liveness().committee() == 0
             && (chain.height() > 0 || chain.name().startsWith(ChainKind.ALPHA.label())));
   }

@@ -164,6 +164,14 @@ class AssessmentTest {
     for (HealthSnapshot.Chain chain :
         List.of(
             with(outside, "freshness", Freshness.of(Freshness.State.EMPTY)),
+            with(outside, "freshness", Freshness.of(Freshness.State.UNDATED)),
+            with(
+                with(
+                    with(outside, "freshness", Freshness.of(Freshness.State.OLD)),
+                    "clockAheadMillis",
+                    60_000L),
+                "liveness",
+                Liveness.IDLE),
             with(outside, "liveness", Liveness.IDLE),
             with(with(outside, "name", "delta g0"), "liveness", Liveness.IDLE))) {
       assertThat(assessEarly(with(HEALTHY, "chains", List.of(chain))).health())
