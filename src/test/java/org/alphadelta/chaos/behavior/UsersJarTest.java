@@ -23,6 +23,7 @@ import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Stage;
@@ -186,7 +187,7 @@ class UsersJarTest {
   void findsAClassThatAServicesFileNames() throws IOException {
     services(Listed.class.getName());
 
-    assertThat(Behaviors.load(List.of(directory)).entries())
+    assertThat(Behaviors.load(Extensions.of(List.of(directory))).entries())
         .extracting(CatalogEntry::name)
         .containsExactly("listed");
   }
@@ -195,7 +196,7 @@ class UsersJarTest {
   void namesAMissingClassOfAServicesFile() throws IOException {
     services("com.example.Gone");
 
-    assertThatThrownBy(() -> Behaviors.load(List.of(directory)))
+    assertThatThrownBy(() -> Behaviors.load(Extensions.of(List.of(directory))))
         .isInstanceOf(OperatorError.class)
         .hasMessageContaining("com.example.Gone");
   }
@@ -206,7 +207,7 @@ class UsersJarTest {
         List.of(
             directory.resolve("gone.jar"),
             Files.writeString(directory.resolve("text.jar"), "text"))) {
-      assertThatThrownBy(() -> Behaviors.load(List.of(jar)))
+      assertThatThrownBy(() -> Behaviors.load(Extensions.of(List.of(jar))))
           .isInstanceOf(OperatorError.class)
           .hasMessageContaining(jar.toString());
     }
@@ -219,7 +220,7 @@ class UsersJarTest {
         Files.createDirectories(directory.resolve("java/lang")).resolve("Object.class"));
     Files.write(directory.resolve("Newer.class"), HexFormat.of().parseHex("cafebabe00007fff0001"));
 
-    assertThatThrownBy(() -> Behaviors.load(List.of(directory)))
+    assertThatThrownBy(() -> Behaviors.load(Extensions.of(List.of(directory))))
         .isInstanceOf(OperatorError.class)
         .hasMessageContaining("Newer");
   }

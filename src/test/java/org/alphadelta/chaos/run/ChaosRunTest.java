@@ -95,6 +95,38 @@ class ChaosRunTest {
   }
 
   @Test
+  void aSimulationDoesNotLeaveOutAPropertyThatItCannotCreate(@TempDir Path directory) {
+    assertThat(catchThrowable(() -> ChaosRun.text(TINY).checking(NoBlocks::new).run(directory)))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining("Cannot create " + NoBlocks.class.getName());
+  }
+
+  @Test
+  void aSimulationIgnoresTheClassesOfOtherTests(@TempDir Path directory) throws IOException {
+    Path source =
+        Files.writeString(
+            directory.resolve("Others.java"),
+            """
+            import org.alphadelta.chaos.behavior.Behavior;
+            import org.alphadelta.chaos.check.Property;
+
+            public class Others {
+              public record Victim(String node) implements Behavior {}
+
+              public static class Strict implements Property {
+                public String name() { return "strict"; }
+                public String description() { return "Another test checks this."; }
+              }
+            }
+            """);
+    List<Path> classes = SourceFiles.compileAmong(List.of(source));
+
+    assertThat(ChaosCatalog.loadFrom(classes, List.of()).propertyClasses()).isEmpty();
+    assertThat(ChaosCatalog.loadFrom(classes, List.of("Others$Strict")).propertyClasses())
+        .containsExactly("Others$Strict");
+  }
+
+  @Test
   void aFailureHasTheFindingAndKeepsTheReport() {
     Throwable failure = catchThrowable(onEngine(TINY).checking(NoBlocks::new)::assertValid);
 

@@ -82,7 +82,9 @@ public record ChaosCatalog(
     if (more.isEmpty()) {
       return this;
     }
-    ChaosCatalog found = loadFrom(SourceFiles.compileAmong(more), more);
+    List<Path> compiled = SourceFiles.compileAmong(more);
+    Extensions extensions = Extensions.of(compiled);
+    ChaosCatalog found = loadFrom(extensions, extensions.find(Property.class), compiled, more);
     if (found.behaviors.entries().isEmpty()
         && found.properties.isEmpty()
         && found.workloads.isEmpty()
@@ -99,16 +101,32 @@ public record ChaosCatalog(
     return and(found);
   }
 
-  /** Returns the behaviours and properties in these jars, which may be none. */
-  static ChaosCatalog loadFrom(List<Path> jars) {
-    return loadFrom(jars, jars);
+  /** Returns the names of the classes of the user's properties, for {@link #loadFrom}. */
+  List<String> propertyClasses() {
+    return newProperties().stream().map(one -> one.getClass().getName()).toList();
   }
 
-  private static ChaosCatalog loadFrom(List<Path> jars, List<Path> given) {
-    Extensions extensions = Extensions.of(jars);
+  /**
+   * Loads a user's catalogue again in a simulation. A scenario names its behaviours, but no
+   * properties, so exactly these are loaded.
+   */
+  static ChaosCatalog loadFrom(List<Path> jars, List<String> propertyClasses) {
+    Extensions extensions = Extensions.of(jars).skippingUnfit();
+    return loadFrom(
+        extensions,
+        propertyClasses.stream().map(name -> extensions.require(Property.class, name)).toList(),
+        jars,
+        jars);
+  }
+
+  private static ChaosCatalog loadFrom(
+      Extensions extensions,
+      List<Supplier<Property>> properties,
+      List<Path> jars,
+      List<Path> given) {
     return new ChaosCatalog(
         Behaviors.load(extensions),
-        List.copyOf(extensions.find(Property.class)),
+        List.copyOf(properties),
         extensions.find(Workload.class),
         extensions.find(Operation.class).stream()
             .map(Supplier::get)

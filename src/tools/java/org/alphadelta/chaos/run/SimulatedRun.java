@@ -51,6 +51,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       String name,
       String scenario,
       List<String> jars,
+      List<String> propertyClasses,
       String directory,
       boolean writesHistory,
       Optional<Long> untilMillis) {}
@@ -84,6 +85,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             scenario.name(),
             ScenarioWriter.write(scenario),
             jars.stream().map(Path::toString).toList(),
+            runner.catalog().propertyClasses(),
             directory.path().toString(),
             writesHistory,
             untilMillis);
@@ -115,7 +117,9 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
     try {
       ChaosCatalog catalog =
           ChaosCatalog.builtIn()
-              .and(ChaosCatalog.loadFrom(job.jars().stream().map(Path::of).toList()));
+              .and(
+                  ChaosCatalog.loadFrom(
+                      job.jars().stream().map(Path::of).toList(), job.propertyClasses()));
       Scenario scenario = ScenarioReader.read(job.name(), job.scenario(), catalog.names());
       ScenarioRunner runner =
           new ScenarioRunner(

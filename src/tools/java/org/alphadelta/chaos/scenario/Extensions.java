@@ -31,7 +31,10 @@ public final class Extensions {
   private final ClassLoader loader;
   private final List<String> classNames;
 
-  private Extensions(ClassLoader loader, List<String> classNames) {
+  private final boolean skipsUnfit;
+
+  private Extensions(ClassLoader loader, List<String> classNames, boolean skipsUnfit) {
+    this.skipsUnfit = skipsUnfit;
     this.loader = loader;
     this.classNames = classNames;
   }
@@ -62,7 +65,27 @@ public final class Extensions {
       }
     }
     return new Extensions(
-        new URLClassLoader(urls.toArray(URL[]::new), Extensions.class.getClassLoader()), names);
+        new URLClassLoader(urls.toArray(URL[]::new), Extensions.class.getClassLoader()),
+        names,
+        false);
+  }
+
+  /**
+   * Returns a view that overlooks the classes that it cannot create. The folder of a test's class
+   * also holds those of all other tests.
+   */
+  public Extensions skippingUnfit() {
+    return new Extensions(loader, classNames, true);
+  }
+
+  /** Returns a factory for one class, which throws like those of {@link #find}. */
+  public <T> Supplier<T> require(Class<T> type, String className) {
+    try {
+      Class<? extends T> found = Class.forName(className, false, loader).asSubclass(type);
+      return () -> create(found);
+    } catch (ClassNotFoundException e) {
+      throw cannotCreate(className);
+    }
   }
 
   private static List<String> listFiles(Path jar) throws IOException {
@@ -110,7 +133,22 @@ public final class Extensions {
     if (!problems.isEmpty() && problems.size() == classNames.size()) {
       throw OperatorError.usage(problems.getFirst());
     }
-    return found.stream().<Supplier<T>>map(candidate -> () -> create(candidate)).toList();
+    return found.stream()
+        .filter(candidate -> !skipsUnfit || canCreate(candidate))
+        .<Supplier<T>>map(candidate -> () -> create(candidate))
+        .toList();
+  }
+
+  private static boolean canCreate(Class<?> type) {
+    return Modifier.isPublic(type.getModifiers())
+        && Arrays.stream(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0);
+  }
+
+  private static OperatorError cannotCreate(String className) {
+    return OperatorError.usage(
+        "Cannot create "
+            + className
+            + ". Make the class public, and give it a public constructor without parameters.");
   }
 
   private boolean isConcreteNamedClass(Class<?> candidate) {
@@ -129,10 +167,7 @@ public final class Extensions {
     } catch (LinkageError e) {
       throw failure("class", type, "while it was created", e);
     } catch (ReflectiveOperationException e) {
-      throw OperatorError.usage(
-          "Cannot create "
-              + type.getName()
-              + ". Make the class public, and give it a public constructor without parameters.");
+      throw cannotCreate(type.getName());
     }
   }
 

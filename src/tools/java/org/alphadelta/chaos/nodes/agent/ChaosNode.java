@@ -20,6 +20,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Catalog;
+import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.cli.CliContext;
@@ -102,7 +103,9 @@ public final class ChaosNode {
     Behaviors behaviors =
         Behaviors.consensusAttacks()
             .and(Attacks.behaviors())
-            .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
+            .and(
+                Behaviors.load(
+                    Extensions.of(setup.jars().stream().map(Path::of).toList()).skippingUnfit()));
     if (setup.guest()) {
       RecordingSigner signer = new RecordingSigner(key, watermarks);
       NodeHost host = createHost(new NodeHost.Identity(config, signer));
