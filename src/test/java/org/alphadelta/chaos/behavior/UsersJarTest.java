@@ -23,7 +23,6 @@ import org.alphadelta.chaos.run.ChaosRun;
 import org.alphadelta.chaos.scenario.Arguments;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
-import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.OperationCall;
 import org.alphadelta.chaos.scenario.Stage;
@@ -187,7 +186,7 @@ class UsersJarTest {
   void findsAClassThatAServicesFileNames() throws IOException {
     services(Listed.class.getName());
 
-    assertThat(Behaviors.load(Extensions.of(List.of(directory))).entries())
+    assertThat(Behaviors.load(List.of(directory)).entries())
         .extracting(CatalogEntry::name)
         .containsExactly("listed");
   }
@@ -196,7 +195,7 @@ class UsersJarTest {
   void namesAMissingClassOfAServicesFile() throws IOException {
     services("com.example.Gone");
 
-    assertThatThrownBy(() -> Behaviors.load(Extensions.of(List.of(directory))))
+    assertThatThrownBy(() -> Behaviors.load(List.of(directory)))
         .isInstanceOf(OperatorError.class)
         .hasMessageContaining("com.example.Gone");
   }
@@ -207,7 +206,7 @@ class UsersJarTest {
         List.of(
             directory.resolve("gone.jar"),
             Files.writeString(directory.resolve("text.jar"), "text"))) {
-      assertThatThrownBy(() -> Behaviors.load(Extensions.of(List.of(jar))))
+      assertThatThrownBy(() -> Behaviors.load(List.of(jar)))
           .isInstanceOf(OperatorError.class)
           .hasMessageContaining(jar.toString());
     }
@@ -220,7 +219,7 @@ class UsersJarTest {
         Files.createDirectories(directory.resolve("java/lang")).resolve("Object.class"));
     Files.write(directory.resolve("Newer.class"), HexFormat.of().parseHex("cafebabe00007fff0001"));
 
-    assertThatThrownBy(() -> Behaviors.load(Extensions.of(List.of(directory))))
+    assertThatThrownBy(() -> Behaviors.load(List.of(directory)))
         .isInstanceOf(OperatorError.class)
         .hasMessageContaining("Newer");
   }

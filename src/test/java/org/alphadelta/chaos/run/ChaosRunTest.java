@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
@@ -102,7 +103,7 @@ class ChaosRunTest {
   }
 
   @Test
-  void aSimulationIgnoresTheClassesOfOtherTests(@TempDir Path directory) throws IOException {
+  void aPathThatNamesAClassGivesNoOther(@TempDir Path directory) throws IOException {
     Path source =
         Files.writeString(
             directory.resolve("Others.java"),
@@ -111,6 +112,8 @@ class ChaosRunTest {
             import org.alphadelta.chaos.check.Property;
 
             public class Others {
+              public record Quiet() implements Behavior {}
+
               public record Victim(String node) implements Behavior {}
 
               public static class Strict implements Property {
@@ -119,11 +122,15 @@ class ChaosRunTest {
               }
             }
             """);
-    List<Path> classes = SourceFiles.compileAmong(List.of(source));
+    Path classes = SourceFiles.compileAmong(List.of(source)).getFirst();
+    Function<String, ChaosCatalog> only =
+        name -> ChaosCatalog.builtIn().withJars(List.of(Path.of(classes + "#Others$" + name)));
 
-    assertThat(ChaosCatalog.loadFrom(classes, List.of()).propertyClasses()).isEmpty();
-    assertThat(ChaosCatalog.loadFrom(classes, List.of("Others$Strict")).propertyClasses())
-        .containsExactly("Others$Strict");
+    assertThat(only.apply("Quiet").properties()).isEmpty();
+    assertThat(only.apply("Quiet").names().find("quiet")).isPresent();
+    assertThat(only.apply("Strict").properties()).hasSize(1);
+    assertThat(catchThrowable(() -> only.apply("Victim"))).hasMessageContaining("Cannot create");
+    assertThat(catchThrowable(() -> only.apply("Typo"))).hasMessageContaining("Cannot load");
   }
 
   @Test
@@ -132,7 +139,8 @@ class ChaosRunTest {
 
     assertThat(failure)
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("no-blocks", "There is a block.", " chaos replay ");
+        .hasMessageContainingAll(
+            "no-blocks", "There is a block.", " chaos replay ", "#" + NoBlocks.class.getName());
     Path report =
         Path.of(
             String.valueOf(failure.getMessage()).replaceAll("(?s).*\nReport +([^\n]+).*", "$1"));

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.behavior;
 
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,11 @@ public final class Behaviors {
    *
    * @throws OperatorError if a class cannot be loaded or created, or two have the same name
    */
+  public static Behaviors load(List<Path> jars) {
+    return load(Extensions.of(jars));
+  }
+
+  /** Like {@link #load(List)}, for jars that are already open. */
   public static Behaviors load(Extensions extensions) {
     Behaviors found = NONE;
     for (Supplier<Behavior> factory : extensions.find(Behavior.class)) {

@@ -82,9 +82,7 @@ public record ChaosCatalog(
     if (more.isEmpty()) {
       return this;
     }
-    List<Path> compiled = SourceFiles.compileAmong(more);
-    Extensions extensions = Extensions.of(compiled);
-    ChaosCatalog found = loadFrom(extensions, extensions.find(Property.class), compiled, more);
+    ChaosCatalog found = loadFrom(SourceFiles.compileAmong(more), more);
     if (found.behaviors.entries().isEmpty()
         && found.properties.isEmpty()
         && found.workloads.isEmpty()
@@ -101,32 +99,16 @@ public record ChaosCatalog(
     return and(found);
   }
 
-  /** Returns the names of the classes of the user's properties, for {@link #loadFrom}. */
-  List<String> propertyClasses() {
-    return newProperties().stream().map(one -> one.getClass().getName()).toList();
+  /** Returns the behaviours and properties in these jars, which may be none. */
+  static ChaosCatalog loadFrom(List<Path> jars) {
+    return loadFrom(jars, jars);
   }
 
-  /**
-   * Loads a user's catalogue again in a simulation. A scenario names its behaviours, but no
-   * properties, so exactly these are loaded.
-   */
-  static ChaosCatalog loadFrom(List<Path> jars, List<String> propertyClasses) {
-    Extensions extensions = Extensions.of(jars).skippingUnfit();
-    return loadFrom(
-        extensions,
-        propertyClasses.stream().map(name -> extensions.require(Property.class, name)).toList(),
-        jars,
-        jars);
-  }
-
-  private static ChaosCatalog loadFrom(
-      Extensions extensions,
-      List<Supplier<Property>> properties,
-      List<Path> jars,
-      List<Path> given) {
+  private static ChaosCatalog loadFrom(List<Path> jars, List<Path> given) {
+    Extensions extensions = Extensions.of(jars);
     return new ChaosCatalog(
         Behaviors.load(extensions),
-        List.copyOf(properties),
+        List.copyOf(extensions.find(Property.class)),
         extensions.find(Workload.class),
         extensions.find(Operation.class).stream()
             .map(Supplier::get)

@@ -2,7 +2,6 @@ package org.alphadelta.chaos.run;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.operations.Operation;
 import org.alphadelta.chaos.operations.UserOperation;
+import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.supervisor.NetworkRun;
@@ -114,14 +114,9 @@ public final class ChaosRun {
     return new ChaosRun(source, catalog.and(more), mode, seed);
   }
 
+  /** The folder of a test's class also holds those of all other tests. */
   private static List<Path> codeLocation(Object extension) {
-    try {
-      return List.of(
-          Path.of(
-              extension.getClass().getProtectionDomain().getCodeSource().getLocation().toURI()));
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("cannot locate " + extension.getClass(), e);
-    }
+    return List.of(Extensions.pathOf(extension.getClass()));
   }
 
   /** Runs the scenario into a new or empty directory, and returns any verdict. */

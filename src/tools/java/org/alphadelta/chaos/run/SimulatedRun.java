@@ -16,6 +16,7 @@ import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.nodes.Narrator;
+import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.chaos.scenario.file.ScenarioWriter;
@@ -51,7 +52,6 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
       String name,
       String scenario,
       List<String> jars,
-      List<String> propertyClasses,
       String directory,
       boolean writesHistory,
       Optional<Long> untilMillis) {}
@@ -85,7 +85,6 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
             scenario.name(),
             ScenarioWriter.write(scenario),
             jars.stream().map(Path::toString).toList(),
-            runner.catalog().propertyClasses(),
             directory.path().toString(),
             writesHistory,
             untilMillis);
@@ -106,7 +105,10 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
           return String.valueOf(runner.interrupted().getAsBoolean());
         };
     Ending ending =
-        Simulators.parseJson(simulators.run(jars, scenario.seed(), outside), Ending.class);
+        Simulators.parseJson(
+            simulators.run(
+                jars.stream().map(Extensions::jarOf).distinct().toList(), scenario.seed(), outside),
+            Ending.class);
     return ending.result().orElseThrow(() -> new OperatorError(ending.exitCode(), ending.errors()));
   }
 
@@ -117,9 +119,7 @@ final class SimulatedRun implements Function<BinaryOperator<String>, String> {
     try {
       ChaosCatalog catalog =
           ChaosCatalog.builtIn()
-              .and(
-                  ChaosCatalog.loadFrom(
-                      job.jars().stream().map(Path::of).toList(), job.propertyClasses()));
+              .and(ChaosCatalog.loadFrom(job.jars().stream().map(Path::of).toList()));
       Scenario scenario = ScenarioReader.read(job.name(), job.scenario(), catalog.names());
       ScenarioRunner runner =
           new ScenarioRunner(

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
@@ -70,7 +71,8 @@ final class SourceFiles {
     try {
       Path classes = Files.createTempDirectory("adn-classes-");
       try {
-        compileSources(javac.get(), sources, jars, classes);
+        compileSources(
+            javac.get(), sources, jars.stream().map(Extensions::jarOf).toList(), classes);
       } finally {
         // This happens after the shutdown hooks, in which an interrupted run still loads classes.
         try (Stream<Path> files = Files.walk(classes)) {

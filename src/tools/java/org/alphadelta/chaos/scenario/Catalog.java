@@ -14,7 +14,7 @@ import org.alphadelta.node.config.NearestKey;
 public record Catalog(List<CatalogEntry> entries, List<OperationType> operations) {
   /** The advice for an unknown name that may be the name of a user's class. */
   public static final String OWN_HINT =
-      "If it is your own, pass its class with --with, or in a test with .with(...). The class must be public, and have a public constructor without parameters.";
+      "If it is your own, pass its class with --with, or in a test with .with(...).";
 
   public Catalog {
     entries = List.copyOf(entries);

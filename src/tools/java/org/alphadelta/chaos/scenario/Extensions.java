@@ -1,8 +1,10 @@
 package org.alphadelta.chaos.scenario;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -23,7 +25,8 @@ import org.alphadelta.core.OperatorError;
 
 /**
  * Users' jars or class directories, which add behaviours and properties. A class is found if it is
- * public and implements the interface, or if a file in {@code META-INF/services} names it.
+ * public and implements the interface, or if a file in {@code META-INF/services} names it. A path
+ * that ends with {@code #} and the name of a class gives only that class.
  */
 public final class Extensions {
   private static final String CLASS = ".class";
@@ -31,12 +34,28 @@ public final class Extensions {
   private final ClassLoader loader;
   private final List<String> classNames;
 
-  private final boolean skipsUnfit;
+  /** The classes that paths name. One that cannot be created is an error, and is not left out. */
+  private final List<String> chosen;
 
-  private Extensions(ClassLoader loader, List<String> classNames, boolean skipsUnfit) {
-    this.skipsUnfit = skipsUnfit;
+  private Extensions(ClassLoader loader, List<String> classNames, List<String> chosen) {
+    this.chosen = chosen;
     this.loader = loader;
     this.classNames = classNames;
+  }
+
+  /** Returns the path that gives only this class. */
+  public static Path pathOf(Class<?> type) {
+    try {
+      Path jar = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+      return Path.of(jar + "#" + type.getName());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException("cannot locate " + type, e);
+    }
+  }
+
+  /** Returns the jar or directory of a path, without the class that it may name. */
+  public static Path jarOf(Path path) {
+    return Files.exists(path) ? path : Path.of(path.toString().replaceFirst("#[^#/]+$", ""));
   }
 
   /**
@@ -47,12 +66,18 @@ public final class Extensions {
   public static Extensions of(List<Path> jars) {
     List<URL> urls = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    for (Path jar : jars) {
+    List<String> chosen = new ArrayList<>();
+    for (Path path : jars) {
+      Path jar = jarOf(path);
       if (!Files.exists(jar)) {
         throw OperatorError.usage("The file " + jar + " does not exist. Check the path.");
       }
       try {
         urls.add(jar.toUri().toURL());
+        if (!jar.equals(path)) {
+          chosen.add(path.toString().substring(path.toString().lastIndexOf('#') + 1));
+          continue;
+        }
         listFiles(jar).stream()
             .filter(file -> file.endsWith(CLASS) && !file.contains("-"))
             .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
@@ -67,25 +92,7 @@ public final class Extensions {
     return new Extensions(
         new URLClassLoader(urls.toArray(URL[]::new), Extensions.class.getClassLoader()),
         names,
-        false);
-  }
-
-  /**
-   * Returns a view that overlooks the classes that it cannot create. The folder of a test's class
-   * also holds those of all other tests.
-   */
-  public Extensions skippingUnfit() {
-    return new Extensions(loader, classNames, true);
-  }
-
-  /** Returns a factory for one class, which throws like those of {@link #find}. */
-  public <T> Supplier<T> require(Class<T> type, String className) {
-    try {
-      Class<? extends T> found = Class.forName(className, false, loader).asSubclass(type);
-      return () -> create(found);
-    } catch (ClassNotFoundException e) {
-      throw cannotCreate(className);
-    }
+        chosen);
   }
 
   private static List<String> listFiles(Path jar) throws IOException {
@@ -108,10 +115,11 @@ public final class Extensions {
   public <T> List<Supplier<T>> find(Class<T> type) {
     Set<Class<? extends T>> found = new LinkedHashSet<>();
     List<String> problems = new ArrayList<>();
-    for (String name : classNames) {
+    for (String name : Iterables.concat(chosen, classNames)) {
       try {
         Class<?> candidate = Class.forName(name, false, loader);
-        if (type.isAssignableFrom(candidate) && isConcreteNamedClass(candidate)) {
+        if (type.isAssignableFrom(candidate)
+            && (chosen.contains(name) || isConcreteNamedClass(candidate))) {
           found.add(candidate.asSubclass(type));
         }
       } catch (UnsupportedClassVersionError e) {
@@ -121,10 +129,15 @@ public final class Extensions {
         problems.add(
             "Cannot load the class %s (%s). Compile it for this version of adn. Its directory must match its package, and its libraries need --with too."
                 .formatted(name, e));
+        if (chosen.contains(name)) {
+          throw OperatorError.usage(problems.getLast());
+        }
       }
     }
     try {
-      ServiceLoader.load(type, loader).stream().forEach(provider -> found.add(provider.type()));
+      if (chosen.isEmpty() || !classNames.isEmpty()) {
+        ServiceLoader.load(type, loader).stream().forEach(provider -> found.add(provider.type()));
+      }
     } catch (ServiceConfigurationError e) {
       throw OperatorError.usage(
           e.getMessage() + ". Correct META-INF/services/" + type.getName() + ", or delete it.");
@@ -133,22 +146,7 @@ public final class Extensions {
     if (!problems.isEmpty() && problems.size() == classNames.size()) {
       throw OperatorError.usage(problems.getFirst());
     }
-    return found.stream()
-        .filter(candidate -> !skipsUnfit || canCreate(candidate))
-        .<Supplier<T>>map(candidate -> () -> create(candidate))
-        .toList();
-  }
-
-  private static boolean canCreate(Class<?> type) {
-    return Modifier.isPublic(type.getModifiers())
-        && Arrays.stream(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0);
-  }
-
-  private static OperatorError cannotCreate(String className) {
-    return OperatorError.usage(
-        "Cannot create "
-            + className
-            + ". Make the class public, and give it a public constructor without parameters.");
+    return found.stream().<Supplier<T>>map(candidate -> () -> create(candidate)).toList();
   }
 
   private boolean isConcreteNamedClass(Class<?> candidate) {
@@ -167,7 +165,10 @@ public final class Extensions {
     } catch (LinkageError e) {
       throw failure("class", type, "while it was created", e);
     } catch (ReflectiveOperationException e) {
-      throw cannotCreate(type.getName());
+      throw OperatorError.usage(
+          "Cannot create "
+              + type.getName()
+              + ". Make the class public, and give it a public constructor without parameters.");
     }
   }
 

@@ -20,7 +20,6 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.HistoryJson;
 import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.scenario.Catalog;
-import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.cli.CliContext;
@@ -103,9 +102,7 @@ public final class ChaosNode {
     Behaviors behaviors =
         Behaviors.consensusAttacks()
             .and(Attacks.behaviors())
-            .and(
-                Behaviors.load(
-                    Extensions.of(setup.jars().stream().map(Path::of).toList()).skippingUnfit()));
+            .and(Behaviors.load(setup.jars().stream().map(Path::of).toList()));
     if (setup.guest()) {
       RecordingSigner signer = new RecordingSigner(key, watermarks);
       NodeHost host = createHost(new NodeHost.Identity(config, signer));
