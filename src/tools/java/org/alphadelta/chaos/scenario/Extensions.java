@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Enumeration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +38,18 @@ public final class Extensions {
   /** The classes that paths name. One that cannot be created is an error, and is not left out. */
   private final List<String> chosen;
 
-  private Extensions(ClassLoader loader, List<String> classNames, List<String> chosen) {
+  /** Loads every class, but has only the services files of the jars that are given whole. */
+  private final ClassLoader services;
+
+  private Extensions(
+      ClassLoader loader, List<URL> whole, List<String> classNames, List<String> chosen) {
+    this.services =
+        new URLClassLoader(whole.toArray(URL[]::new), loader) {
+          @Override
+          public Enumeration<URL> getResources(String name) throws IOException {
+            return findResources(name);
+          }
+        };
     this.chosen = chosen;
     this.loader = loader;
     this.classNames = classNames;
@@ -65,6 +77,7 @@ public final class Extensions {
    */
   public static Extensions of(List<Path> jars) {
     List<URL> urls = new ArrayList<>();
+    List<URL> whole = new ArrayList<>();
     List<String> names = new ArrayList<>();
     List<String> chosen = new ArrayList<>();
     for (Path path : jars) {
@@ -78,6 +91,7 @@ public final class Extensions {
           chosen.add(path.toString().substring(path.toString().lastIndexOf('#') + 1));
           continue;
         }
+        whole.add(urls.getLast());
         listFiles(jar).stream()
             .filter(file -> file.endsWith(CLASS) && !file.contains("-"))
             .map(file -> file.substring(0, file.length() - CLASS.length()).replace('/', '.'))
@@ -91,6 +105,7 @@ public final class Extensions {
     }
     return new Extensions(
         new URLClassLoader(urls.toArray(URL[]::new), Extensions.class.getClassLoader()),
+        whole,
         names,
         chosen);
   }
@@ -135,9 +150,7 @@ public final class Extensions {
       }
     }
     try {
-      if (chosen.isEmpty() || !classNames.isEmpty()) {
-        ServiceLoader.load(type, loader).stream().forEach(provider -> found.add(provider.type()));
-      }
+      ServiceLoader.load(type, services).stream().forEach(provider -> found.add(provider.type()));
     } catch (ServiceConfigurationError e) {
       throw OperatorError.usage(
           e.getMessage() + ". Correct META-INF/services/" + type.getName() + ", or delete it.");
