@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.check.Property;
 import org.alphadelta.chaos.scenario.Extensions;
+import org.alphadelta.core.OperatorError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,5 +52,12 @@ class ChosenClassTest {
     Files.createFile(whole.resolve("Object.class"));
 
     assertThat(with(chosen, directory.resolve("whole")).properties()).isEmpty();
+  }
+
+  @Test
+  void aChosenClassThatAddsNothingIsRefusedBesideOneThatDoes() {
+    assertThatThrownBy(() -> with(QUIET, Extensions.pathOf(ChosenClassTest.class)))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining(ChosenClassTest.class.getName() + " implements none of");
   }
 }

@@ -106,6 +106,8 @@ public record ChaosCatalog(
 
   private static ChaosCatalog loadFrom(List<Path> jars, List<Path> given) {
     Extensions extensions = Extensions.of(jars);
+    extensions.requireChosenAmong(
+        List.of(Behavior.class, Operation.class, Workload.class, Property.class));
     return new ChaosCatalog(
         Behaviors.load(extensions),
         List.copyOf(extensions.find(Property.class)),

@@ -128,6 +128,10 @@ public final class Extensions {
    * @throws OperatorError if an implementation cannot be loaded
    */
   public <T> List<Supplier<T>> find(Class<T> type) {
+    return findClasses(type).stream().<Supplier<T>>map(found -> () -> create(found)).toList();
+  }
+
+  private <T> Set<Class<? extends T>> findClasses(Class<T> type) {
     Set<Class<? extends T>> found = new LinkedHashSet<>();
     List<String> problems = new ArrayList<>();
     for (String name : Iterables.concat(chosen, classNames)) {
@@ -159,7 +163,21 @@ public final class Extensions {
     if (!problems.isEmpty() && problems.size() == classNames.size()) {
       throw OperatorError.usage(problems.getFirst());
     }
-    return found.stream().<Supplier<T>>map(candidate -> () -> create(candidate)).toList();
+    return found;
+  }
+
+  /** Throws an {@link OperatorError} if a path names a class with none of these interfaces. */
+  public void requireChosenAmong(List<Class<?>> types) {
+    for (String name : chosen) {
+      if (types.stream()
+          .noneMatch(
+              type -> findClasses(type).stream().anyMatch(found -> found.getName().equals(name)))) {
+        throw OperatorError.usage(
+            "The class %s implements none of %s. Correct the name after #. A nested class is called Outer$Inner, in single quotes for a shell."
+                .formatted(
+                    name, String.join(", ", types.stream().map(Class::getSimpleName).toList())));
+      }
+    }
   }
 
   private boolean isConcreteNamedClass(Class<?> candidate) {
