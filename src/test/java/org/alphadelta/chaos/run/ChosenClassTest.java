@@ -60,4 +60,11 @@ class ChosenClassTest {
         .isInstanceOf(OperatorError.class)
         .hasMessageContaining(ChosenClassTest.class.getName() + " implements none of");
   }
+
+  @Test
+  void aClassCannotBeChosenFromASourceFile() {
+    assertThatThrownBy(() -> with(Path.of("examples/chaos-behaviour/FewRounds.java#FewRounds")))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContaining("Remove #FewRounds");
+  }
 }

@@ -18,7 +18,7 @@ public abstract class ChaosCommand extends ToolCommand {
       names = "--with",
       paramLabel = "FILE",
       description =
-          "Java source file, jar or class directory with your own behaviours, operations, workloads and properties. FILE#CLASS takes only that class. Repeatable.")
+          "Java source file, jar or class directory with your own behaviours, operations, workloads and properties. FILE#CLASS takes only that class of a jar or directory. Repeatable.")
   private List<Path> jars = new ArrayList<>();
 
   protected final ChaosCatalog catalog() {

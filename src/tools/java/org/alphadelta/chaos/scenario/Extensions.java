@@ -88,7 +88,13 @@ public final class Extensions {
       try {
         urls.add(jar.toUri().toURL());
         if (!jar.equals(path)) {
-          chosen.add(path.toString().substring(path.toString().lastIndexOf('#') + 1));
+          String name = path.toString().substring(path.toString().lastIndexOf('#') + 1);
+          if (jar.toString().endsWith(".java") && Files.isRegularFile(jar)) {
+            throw OperatorError.usage(
+                "A source file gives all of its classes. Remove #%s from %s."
+                    .formatted(name, path));
+          }
+          chosen.add(name);
           continue;
         }
         whole.add(urls.getLast());
