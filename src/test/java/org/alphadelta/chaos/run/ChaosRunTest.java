@@ -96,10 +96,23 @@ class ChaosRunTest {
   }
 
   @Test
-  void aSimulationDoesNotLeaveOutAPropertyThatItCannotCreate(@TempDir Path directory) {
-    assertThat(catchThrowable(() -> ChaosRun.text(TINY).checking(NoBlocks::new).run(directory)))
+  void aSimulationChecksAPropertyThatIsNotPublic() {
+    Result result = ChaosRun.text(TINY).checking(NoBlocks::new).assertVerdict(Verdict.INVALID);
+
+    assertThat(result.violatedProperties())
+        .extracting(Result.PropertyResult::name)
+        .containsExactly("no-blocks");
+  }
+
+  @Test
+  void aSimulationNamesABehaviourThatItCannotCreate(@TempDir Path directory) {
+    ChaosRun run =
+        ChaosRun.text(TINY + "byzantine.v4 = [{ does = withheld-precommits }]")
+            .with(WithheldPrecommits::new);
+
+    assertThat(catchThrowable(() -> run.run(directory)))
         .isInstanceOf(OperatorError.class)
-        .hasMessageContaining("Cannot create " + NoBlocks.class.getName());
+        .hasMessageContaining("Cannot create " + WithheldPrecommits.class.getName());
   }
 
   @Test
@@ -139,8 +152,7 @@ class ChaosRunTest {
 
     assertThat(failure)
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll(
-            "no-blocks", "There is a block.", " chaos replay ", "#" + NoBlocks.class.getName());
+        .hasMessageContainingAll("no-blocks", "There is a block.", " chaos replay ");
     Path report =
         Path.of(
             String.valueOf(failure.getMessage()).replaceAll("(?s).*\nReport +([^\n]+).*", "$1"));

@@ -84,9 +84,15 @@ public final class ChaosRun {
         new ChaosCatalog(Behaviors.NONE.and(behavior), List.of(), codeLocation(behavior.get())));
   }
 
-  /** Adds a property that is checked like the built-in ones. */
+  /**
+   * Adds a property that is checked like the built-in ones. Unless its class is public, and has a
+   * public constructor without parameters, a simulation checks it only afterwards, and a replay not
+   * at all.
+   */
   public ChaosRun checking(Supplier<? extends Property> property) {
-    return and(new ChaosCatalog(Behaviors.NONE, List.of(property), codeLocation(property.get())));
+    Property sample = property.get();
+    List<Path> code = Extensions.canCreate(sample.getClass()) ? codeLocation(sample) : List.of();
+    return and(new ChaosCatalog(Behaviors.NONE, List.of(property), code));
   }
 
   /**

@@ -115,7 +115,7 @@ public record ScenarioRunner(
   }
 
   private Result runOnEngine(Scenario scenario, Consumer<Entry> reader) {
-    if (catalog.jars().isEmpty()) {
+    if (catalog.jars().isEmpty() && catalog.properties().isEmpty()) {
       return catalog.engineRunner().run(scenario, reader, interrupted);
     }
     return Watchdog.runWithStepTimeout(

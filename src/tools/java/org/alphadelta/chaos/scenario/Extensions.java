@@ -186,6 +186,12 @@ public final class Extensions {
     }
   }
 
+  /** Returns whether another process can create an instance from the name of this class. */
+  public static boolean canCreate(Class<?> type) {
+    return Modifier.isPublic(type.getModifiers())
+        && Arrays.stream(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0);
+  }
+
   private boolean isConcreteNamedClass(Class<?> candidate) {
     return !Modifier.isAbstract(candidate.getModifiers())
         && !candidate.isAnonymousClass()
