@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.alphadelta.chaos.behavior.Behavior;
 import org.alphadelta.chaos.behavior.Context;
 import org.alphadelta.chaos.behavior.Message;
@@ -25,6 +26,7 @@ import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.MessageKind;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.Verdict;
+import org.alphadelta.chaos.scenario.Extensions;
 import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.Scenario;
 import org.alphadelta.core.ExitCode;
@@ -105,6 +107,32 @@ class ChaosRunTest {
   }
 
   @Test
+  void aSimulationChecksAPropertyWhoseBaseClassIsInAnotherJar(@TempDir Path directory)
+      throws Exception {
+    Path base =
+        Files.writeString(
+            directory.resolve("Base.java"),
+            """
+            public abstract class Base implements org.alphadelta.chaos.check.Property {
+              public String name() { return "derived"; }
+              public String description() { return "A library has most of this."; }
+            }
+            """);
+    Path derived =
+        Files.writeString(
+            directory.resolve("Derived.java"), "public class Derived extends Base {}");
+    Path library = SourceFiles.compileAmong(List.of(base)).getFirst();
+    Supplier<Property> property =
+        Extensions.of(SourceFiles.compileAmong(List.of(derived, library)))
+            .find(Property.class)
+            .getFirst();
+
+    assertThat(ChaosRun.text(TINY).checking(property).assertValid().properties())
+        .extracting(Result.PropertyResult::name)
+        .contains("derived");
+  }
+
+  @Test
   void aSimulationNamesABehaviourThatItCannotCreate(@TempDir Path directory) {
     ChaosRun run =
         ChaosRun.text(TINY + "byzantine.v4 = [{ does = withheld-precommits }]")
@@ -152,7 +180,8 @@ class ChaosRunTest {
 
     assertThat(failure)
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("no-blocks", "There is a block.", " chaos replay ");
+        .hasMessageContainingAll(
+            "no-blocks", "There is a block.", " chaos replay ", "#" + NoBlocks.class.getName());
     Path report =
         Path.of(
             String.valueOf(failure.getMessage()).replaceAll("(?s).*\nReport +([^\n]+).*", "$1"));

@@ -85,14 +85,17 @@ public final class ChaosRun {
   }
 
   /**
-   * Adds a property that is checked like the built-in ones. Unless its class is public, and has a
-   * public constructor without parameters, a simulation checks it only afterwards, and a replay not
-   * at all.
+   * Adds a property that is checked like the built-in ones. A simulation and a replay create their
+   * own instance, with the public constructor without parameters. If {@link Extensions#canCreate}
+   * rules that out, a simulation checks the property only afterwards, and the replay command says
+   * what the class lacks.
    */
   public ChaosRun checking(Supplier<? extends Property> property) {
     Property sample = property.get();
-    List<Path> code = Extensions.canCreate(sample.getClass()) ? codeLocation(sample) : List.of();
-    return and(new ChaosCatalog(Behaviors.NONE, List.of(property), code));
+    List<Path> code = codeLocation(sample);
+    List<Path> loaded = Extensions.canCreate(sample.getClass(), Property.class) ? code : List.of();
+    return and(
+        new ChaosCatalog(Behaviors.NONE, List.of(property), List.of(), List.of(), loaded, code));
   }
 
   /**

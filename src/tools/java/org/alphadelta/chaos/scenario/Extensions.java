@@ -1,6 +1,7 @@
 package org.alphadelta.chaos.scenario;
 
 import com.google.common.collect.Iterables;
+import com.google.common.reflect.TypeToken;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
@@ -186,10 +187,18 @@ public final class Extensions {
     }
   }
 
-  /** Returns whether another process can create an instance from the name of this class. */
-  public static boolean canCreate(Class<?> type) {
+  /**
+   * Returns whether another process can create a {@code role} from the {@link #pathOf} a class. The
+   * class must be public, have a public constructor without parameters, and inherit its role only
+   * from its own jar or from adn's.
+   */
+  public static boolean canCreate(Class<?> type, Class<?> role) {
+    List<Path> known = List.of(jarOf(pathOf(type)), jarOf(pathOf(role)));
     return Modifier.isPublic(type.getModifiers())
-        && Arrays.stream(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0);
+        && Arrays.stream(type.getConstructors()).anyMatch(one -> one.getParameterCount() == 0)
+        && TypeToken.of(type).getTypes().rawTypes().stream()
+            .filter(role::isAssignableFrom)
+            .allMatch(base -> known.contains(jarOf(pathOf(base))));
   }
 
   private boolean isConcreteNamedClass(Class<?> candidate) {
