@@ -79,6 +79,29 @@ class ChaosRunTest {
     }
   }
 
+  public record Blocks(boolean areAllowed) implements Property {
+    public Blocks() {
+      this(false);
+    }
+
+    @Override
+    public String name() {
+      return "blocks";
+    }
+
+    @Override
+    public String description() {
+      return "A block is final only if that is allowed.";
+    }
+
+    @Override
+    public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
+      if (!areAllowed) {
+        findings.violation("There is a block.");
+      }
+    }
+  }
+
   private static ChaosRun onEngine(String text) {
     return ChaosRun.text(text).on(Mode.ENGINE);
   }
@@ -130,6 +153,15 @@ class ChaosRunTest {
     assertThat(ChaosRun.text(TINY).checking(property).assertValid().properties())
         .extracting(Result.PropertyResult::name)
         .contains("derived");
+  }
+
+  @Test
+  void aSimulationThatOnlyItsOwnInstanceOfAPropertyStopsSaysSo(@TempDir Path directory) {
+    ChaosRun run = ChaosRun.text(TINY).checking(() -> new Blocks(true));
+
+    assertThatThrownBy(() -> run.run(directory))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContainingAll("'blocks'", "constructor without parameters");
   }
 
   @Test

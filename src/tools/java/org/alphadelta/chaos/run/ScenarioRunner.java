@@ -18,6 +18,7 @@ import org.alphadelta.chaos.history.HistoryFile;
 import org.alphadelta.chaos.history.MergedLog;
 import org.alphadelta.chaos.history.Result;
 import org.alphadelta.chaos.history.RunHistory;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.nodes.Narrator;
 import org.alphadelta.chaos.report.Report;
 import org.alphadelta.chaos.scenario.Mode;
@@ -28,6 +29,7 @@ import org.alphadelta.chaos.search.Runner;
 import org.alphadelta.chaos.search.Shrinker;
 import org.alphadelta.chaos.supervisor.Breakpoint;
 import org.alphadelta.chaos.supervisor.NetworkRun;
+import org.alphadelta.core.OperatorError;
 
 /**
  * Connects an engine to the checker and to the files of a run.
@@ -97,11 +99,25 @@ public record ScenarioRunner(
         };
     // The simulated machine knows only the properties that it can find in a jar.
     if (interrupted.getAsBoolean() || (mode == Mode.SIM && !catalog.properties().isEmpty())) {
-      result =
-          checkHistory(scenario, directory.history()).withDiagnosisUnlessValid(result.diagnosis());
+      Result again = checkHistory(scenario, directory.history());
+      if (again.verdict() == Verdict.UNKNOWN && !interrupted.getAsBoolean()) {
+        requireSameViolations(result, again);
+      }
+      result = again.withDiagnosisUnlessValid(result.diagnosis());
     }
     return new Outcome(
         scenario, mode, result, Optional.of(directory), directory.replayCommand(catalog.given()));
+  }
+
+  private static void requireSameViolations(Result simulated, Result again) {
+    for (Result.PropertyResult violated : simulated.violatedProperties()) {
+      if (again.properties().stream()
+          .anyMatch(one -> one.name().equals(violated.name()) && one.findings().isEmpty())) {
+        throw OperatorError.usage(
+            "The property '%s' has stopped the simulation, but holds when the history is checked again. A simulation creates its own instance, with the constructor without parameters. Put your settings into that constructor, or remove it."
+                .formatted(violated.name()));
+      }
+    }
   }
 
   /** Writes the report and the results of a recorded run. */
