@@ -1,4 +1,7 @@
 package org.alphadelta.core;
+import java.nio.ByteOrder;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +14,9 @@ import java.util.zip.CRC32C;
 /** An immutable byte sequence with value equality, ordered as unsigned bytes. */
 public final class Bytes implements Comparable<Bytes> {
   public static final Bytes EMPTY = new Bytes(new byte[0]);
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private final byte[] content;
 
@@ -54,7 +60,7 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** Returns the eight bytes from {@code index} on, big endian. */
   public long longAt(int index) {
-    return ByteBuffer.wrap(content).getLong(index);
+    return (long) LONGS.get(content, index);
   }
 
   public byte[] toArray() {
