@@ -76,6 +76,21 @@ class TrueVerdictsTest {
     assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
   }
 
+  @ParameterizedTest(name = "says silent {0} blocks after a stall: {1}")
+  @CsvSource({"1, VALID", "8, INVALID"})
+  void aNodeGetsTimeToNoticeThatItsValidatorSignsAgain(int blocks, Verdict verdict) {
+    HandMadeRun run = new HandMadeRun(Mode.SIM);
+    run.grow(ALPHA, 10);
+    run.pass(8_000);
+    for (int block = 0; block < blocks; block++) {
+      run.pass(500);
+      run.grow(ALPHA, 1);
+    }
+    run.add(says("v1", "silent"));
+
+    assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
+  }
+
   private static void asksAPeer(HandMadeRun run, String node) {
     run.send(node, ALPHA, new ConsensusMessage.HeightQuery(3));
   }

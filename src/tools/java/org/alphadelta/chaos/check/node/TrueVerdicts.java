@@ -37,8 +37,13 @@ public final class TrueVerdicts extends NamedProperty {
 
   private record Moment(long height, long millis) {}
 
-  /** A validator's newest signature, and since when it has left out no height. */
-  private record Streak(Position newest, long newestMillis, Moment since) {}
+  /** A validator's newest signature, and since when it has left out no height and made no pause. */
+  private record Streak(Position newest, long newestMillis, Moment since) {
+    /** After a pause, a node may rightly have called its validator silent a moment ago. */
+    boolean isContinuedBy(Position next, long millis) {
+      return next.height() <= newest.height() + 1 && millis - newestMillis < SIGNING_MILLIS;
+    }
+  }
 
   /** A time in which a node has had peers on a chain, and so could show its signatures. */
   private record Contact(long sinceMillis, long newestMillis) {
@@ -76,7 +81,7 @@ public final class TrueVerdicts extends NamedProperty {
     Streak before = streaks.get(key);
     if (sighting.valid() && (before == null || at.compareTo(before.newest()) > 0)) {
       Moment since =
-          before != null && at.height() <= before.newest().height() + 1
+          before != null && before.isContinuedBy(at, run.millis())
               ? before.since()
               : new Moment(at.height(), run.millis());
       streaks.put(key, new Streak(at, run.millis(), since));
