@@ -1,9 +1,9 @@
 package org.alphadelta.core;
-import java.nio.ByteOrder;
+
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;

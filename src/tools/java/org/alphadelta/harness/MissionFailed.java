@@ -16,6 +16,22 @@ public sealed class MissionFailed extends RuntimeException {
     }
   }
 
+  /** An adn command has ended with an exit code other than 0. */
+  public static final class InCommand extends MissionFailed {
+    private static final long serialVersionUID = 1;
+
+    private final int exitCode;
+
+    InCommand(String line, int exitCode) {
+      super(line);
+      this.exitCode = exitCode;
+    }
+
+    public int exitCode() {
+      return exitCode;
+    }
+  }
+
   public MissionFailed(String line) {
     super(line);
   }

@@ -77,14 +77,19 @@ public final class Terminal {
       return isRecorded ? new Outcome(line, ExitCode.DONE, out, err) : this;
     }
 
+    /** Returns the last line of the error or else of the output, but no frame of a stack trace. */
     public String lastLine() {
-      return (err.isBlank() ? out : err).strip().lines().reduce("", (one, later) -> later);
+      return (err.isBlank() ? out : err)
+          .strip()
+          .lines()
+          .filter(line -> !line.startsWith("\tat "))
+          .reduce("", (one, later) -> later);
     }
 
     /** Returns this outcome, or throws {@link MissionFailed} if the exit code is not 0. */
     public Outcome orThrow() {
       if (exitCode != 0) {
-        throw new MissionFailed(complaint());
+        throw new MissionFailed.InCommand(complaint(), exitCode);
       }
       return this;
     }

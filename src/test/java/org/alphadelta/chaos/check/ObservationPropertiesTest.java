@@ -41,6 +41,10 @@ class ObservationPropertiesTest {
             new Event.StartTimedOut("v1", "node.starting")),
         arguments(
             "no-hidden-failure",
+            new Event.NodeStarted("v1"),
+            new Event.SetUpFailed("'adn init' exited with code 1")),
+        arguments(
+            "no-hidden-failure",
             new Event.ThreadFailed("v4", "node.thread-failed"),
             new Event.ThreadFailed("v1", "node.thread-failed")),
         arguments(

@@ -140,6 +140,7 @@ class HistoryFileTest {
                 List.of("disk-low", "margin-lost"),
                 List.of(new Event.HealthReported.Blame("margin-lost", "v2"))),
             new Event.Inspected("v1", "journals.verified", true, "verified"),
+            new Event.SetUpFailed("'adn init' exited with code 1"),
             new Event.StartTimedOut("v1", "node.starting"),
             new Event.ThreadFailed("v1", "node.thread-failed"),
             new Event.ArchiveExited("v1", 137),

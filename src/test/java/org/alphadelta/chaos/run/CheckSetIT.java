@@ -43,4 +43,24 @@ class CheckSetIT {
     assertThat(run.verdict()).as(text).isEqualTo(Verdict.INVALID);
     assertThat(text).containsSubsequence("final-is-kept", "power cut", "batches");
   }
+
+  @Test
+  void aBugThatPreventsTheFoundingIsFoundWithItsCause(@TempDir Path directory) throws IOException {
+    SourceEdit bug =
+        SourceEdit.edit(
+            "protocol.genesis.GenesisGenerator",
+            "new GenesisPair(first, generateDelta(delta, predecessor, first.hash()))",
+            "new GenesisPair(first, List.<Genesis>of().getFirst())");
+    Path classes = EditedProduct.of(List.of(bug)).writeTo(directory.resolve("classes"));
+    List<ScenarioSource> scenarios =
+        List.of(new ScenarioSource("plain", "network { governors = 1 }"));
+
+    Outcome run =
+        CheckSet.runWithPatchedClasses(List.of(classes), scenarios, 1, directory.resolve("out"))
+            .getFirst();
+
+    assertThat(run.verdict()).as(run.result().summary()).isEqualTo(Verdict.INVALID);
+    assertThat(run.result().summary())
+        .containsSubsequence("could not be founded", "genesis create", "NoSuchElementException");
+  }
 }

@@ -68,6 +68,9 @@ public sealed interface Event {
 
   record NodeStarted(String node) implements Event {}
 
+  /** A simulated command has failed before the first node could start. The history ends here. */
+  record SetUpFailed(String complaint) implements Event {}
+
   /**
    * The runner has stopped waiting for a simulated founder to open its chains. {@code log} is the
    * end of its log.

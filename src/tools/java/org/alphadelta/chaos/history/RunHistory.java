@@ -44,6 +44,10 @@ public final class RunHistory {
     return interrupted.getAsBoolean();
   }
 
+  public boolean isEmpty() {
+    return count == 0;
+  }
+
   public void record(Event event) {
     if (!hasRecordedInterruption && count > 0 && isInterrupted()) {
       hasRecordedInterruption = true;

@@ -157,6 +157,7 @@ final class RunTimeline implements Consumer<Entry> {
       case Event.SignerMisused e -> {}
       case Event.HealthReported e -> {}
       case Event.Inspected e -> {}
+      case Event.SetUpFailed e -> {}
       case Event.StartTimedOut e -> {}
       case Event.ThreadFailed e -> {}
       case Event.ArchiveExited e -> {}

@@ -20,6 +20,7 @@ import org.alphadelta.chaos.fault.NetworkFault;
 import org.alphadelta.chaos.history.Event;
 import org.alphadelta.chaos.history.Event.EndCause;
 import org.alphadelta.chaos.history.Result;
+import org.alphadelta.chaos.history.Roster;
 import org.alphadelta.chaos.history.RunHistory;
 import org.alphadelta.chaos.nodes.Computers;
 import org.alphadelta.chaos.nodes.EventLoop;
@@ -231,6 +232,14 @@ public final class NetworkRun {
     try {
       return setUpAndRun(scenario, history, options)::addDiagnosis;
     } catch (MissionFailed e) {
+      if (history.isEmpty() && !history.isInterrupted() && isFaultOfAdn(e)) {
+        String complaint =
+            String.valueOf(e.getMessage()).replace(options.directory().toAbsolutePath() + "/", "");
+        history.record(new Event.RunStarted(Mode.SIM, new Roster(List.of())));
+        history.record(new Event.SetUpFailed(complaint));
+        history.record(new Event.RunEnded(EndCause.VIOLATION));
+        return UnaryOperator.identity();
+      }
       throw new OperatorError(ExitCode.CANNOT_TELL, "Cannot set the network up: " + e.getMessage());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -239,6 +248,17 @@ public final class NetworkRun {
       Thread.currentThread().interrupt();
       return UnaryOperator.identity();
     }
+  }
+
+  /**
+   * A simulated machine lacks nothing but perhaps room, and no fault is on yet. A usage error may
+   * come from the scenario's own settings.
+   */
+  private static boolean isFaultOfAdn(MissionFailed failure) {
+    return Simulation.isActive()
+        && failure instanceof MissionFailed.InCommand command
+        && command.exitCode() != ExitCode.USAGE
+        && command.exitCode() != ExitCode.NO_ROOM;
   }
 
   private static Logbook setUpAndRun(Scenario scenario, RunHistory history, Options options)

@@ -14,7 +14,7 @@ public final class NoHiddenFailure extends NamedProperty {
   public NoHiddenFailure() {
     super(
         "no-hidden-failure",
-        "An honest simulated founder opens its chains, and no thread of an honest node ends with an exception in a simulated scenario with operations. No archive makes a safety stop, unless a fault has damaged its disk.");
+        "A simulated network can be founded, each honest founder opens its chains, and no thread of an honest node ends with an exception in a simulated scenario with operations. No archive makes a safety stop, unless a fault has damaged its disk.");
   }
 
   @Override
@@ -22,6 +22,11 @@ public final class NoHiddenFailure extends NamedProperty {
     switch (event) {
       case Event.NodeStarted(String node) when run.isHonest(node) && !run.isEngineOnly() ->
           findings.checked();
+      case Event.SetUpFailed(String complaint) ->
+          findings.violation(
+              "The network could not be founded: "
+                  + FindingPhrases.withoutFinalPeriod(complaint)
+                  + ".");
       case Event.StartTimedOut(String node, String log) when run.isHonest(node) ->
           findings.violation(
               node
