@@ -214,7 +214,7 @@ final class JournalExplain extends AdnCommand {
       journals.getFirst().journal().ifPresent(one -> one.requireStream(Streams.NODE));
     }
     IncidentStory story =
-        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, from, progress())
+        FollowedJournal.readIncidents(journals, Long.MAX_VALUE, from, to, progress())
             .limitToPeriod(from, to);
     print(story.toText(), MissedReportJson.of(story, Integer.MAX_VALUE));
     if (journals.size() == 1 && home.filter(this::hasSiblings).isPresent()) {

@@ -128,6 +128,7 @@ final class JournalShow extends AdnCommand {
   private Optional<Map<Hash, Supplier<String>>> incidents = Optional.empty();
 
   private long sinceMillis;
+  private long untilMillis;
   private long shown;
   private boolean hasOmittedAudit;
 
@@ -183,6 +184,7 @@ final class JournalShow extends AdnCommand {
     try {
       filter = options.toFilter(journals, context().codecs(), this::printNote);
       sinceMillis = filter.sinceMillis();
+      untilMillis = filter.untilMillis();
       merged = new MergedTimeline(line -> printOrBuffer(line, filter));
       goesOn = printExisting(merged, filter);
     } finally {
@@ -387,7 +389,8 @@ final class JournalShow extends AdnCommand {
       long maxEvents = follow || last.isPresent() ? IncidentStory.RECENT_EVENTS : Long.MAX_VALUE;
       incidents =
           Optional.of(
-              FollowedJournal.readIncidents(journals, maxEvents, sinceMillis, progress())
+              FollowedJournal.readIncidents(
+                      journals, maxEvents, sinceMillis, untilMillis, progress())
                   .indexByRecord());
     }
     return gap.map(record -> incidents.orElseThrow().get(record.link()))

@@ -217,19 +217,26 @@ public final class FollowedJournal {
   }
 
   /**
-   * Joins the incidents since a time, in the last {@code maxEvents} of each stream. The missed
+   * Joins the incidents of a period, in the last {@code maxEvents} of each stream. The missed
    * heights of a journal that fails count as unknown.
    */
   public static IncidentStory readIncidents(
-      List<FollowedJournal> journals, long maxEvents, long sinceMillis, ProgressDisplay progress) {
-    return IncidentStory.since(
-        sinceMillis, horizon -> observe(journals, maxEvents, horizon, progress));
+      List<FollowedJournal> journals,
+      long maxEvents,
+      long sinceMillis,
+      long untilMillis,
+      ProgressDisplay progress) {
+    return IncidentStory.between(
+        sinceMillis,
+        untilMillis,
+        latest -> horizon -> observe(journals, maxEvents, horizon, latest, progress));
   }
 
   private static List<ObservedJournal> observe(
       List<FollowedJournal> journals,
       long maxEvents,
       long horizonMillis,
+      long latestMillis,
       ProgressDisplay progress) {
     List<ObservedJournal> read = new ArrayList<>();
     for (FollowedJournal one : journals) {
@@ -242,7 +249,8 @@ public final class FollowedJournal {
                           one.journalWithContinuityCheck(progress).source(),
                           one.networkAwareCodecs(),
                           maxEvents,
-                          one.horizonAt(horizonMillis)))
+                          one.horizonAt(horizonMillis),
+                          latestMillis))
               .orElseGet(
                   () -> ObservedJournal.read(name, RecordSource.of(List.of()), one.codecs, 0)));
     }

@@ -2,6 +2,7 @@ package org.alphadelta.journal.inspect.explain;
 
 import static com.google.common.base.Strings.lenientFormat;
 
+import com.google.common.math.LongMath;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,6 +70,37 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
       // At least doubling the lead keeps the work in proportion to the incident's length.
       horizon = Math.max(0, Math.min(cut.getAsLong() - LEAD_MILLIS, 2 * horizon - sinceMillis));
     }
+  }
+
+  /**
+   * Like {@link #since}, but keeps nothing that began long after {@code untilMillis}, unless an
+   * incident of the period lasts that long.
+   *
+   * @param readUpTo takes the latest beginning to keep, and gives the reader for {@link #since}
+   */
+  public static IncidentStory between(
+      long sinceMillis,
+      long untilMillis,
+      LongFunction<LongFunction<List<ObservedJournal>>> readUpTo) {
+    long latestMillis = LongMath.saturatedAdd(untilMillis, LEAD_MILLIS);
+    IncidentStory story = since(sinceMillis, readUpTo.apply(latestMillis));
+    return latestMillis < Long.MAX_VALUE
+            && story
+                .limitToPeriod(sinceMillis, untilMillis)
+                .goesOnAfter(latestMillis - LEAD_MILLIS / 2)
+        ? since(sinceMillis, readUpTo.apply(Long.MAX_VALUE))
+        : story;
+  }
+
+  /** Returns whether later observations may belong to an incident, or explain it. */
+  private boolean goesOnAfter(long edgeMillis) {
+    return incidents.stream()
+        .flatMap(one -> one.observations().stream())
+        .anyMatch(
+            one ->
+                one.certainSpan().fromMillis() > edgeMillis
+                    || (one.role() == Observation.Role.GAP
+                        && one.span().untilMillis() > edgeMillis));
   }
 
   /** Returns the horizon with which {@link #since} begins. */

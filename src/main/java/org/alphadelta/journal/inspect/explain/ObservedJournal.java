@@ -1,7 +1,9 @@
 package org.alphadelta.journal.inspect.explain;
 
 import com.google.common.collect.Iterators;
+import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.SetMultimap;
 import com.google.common.math.LongMath;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -122,6 +124,9 @@ public final class ObservedJournal {
   /** Observations that ended before this time are left out. */
   private final Horizon horizon;
 
+  /** Observations that began after this time are left out. */
+  private final long latestMillis;
+
   /** The first key of each validator that has rotated its key, by its later keys. */
   private final Map<PublicKey, PublicKey> firstKeys = new HashMap<>();
 
@@ -130,8 +135,10 @@ public final class ObservedJournal {
   private long endsMillis;
   private long readBeforeHorizon;
 
-  private ObservedJournal(String origin, EventCodecs codecs, boolean knowsMisses, Horizon horizon) {
+  private ObservedJournal(
+      String origin, EventCodecs codecs, boolean knowsMisses, Horizon horizon, long latestMillis) {
     this.horizon = horizon;
+    this.latestMillis = latestMillis;
     this.origin = origin;
     this.codecs = codecs;
     this.knowsMisses = knowsMisses;
@@ -145,14 +152,24 @@ public final class ObservedJournal {
    */
   public static ObservedJournal read(
       String origin, RecordSource source, EventCodecs codecs, long maxEvents) {
-    return read(origin, source, codecs, maxEvents, new Horizon(0));
+    return read(origin, source, codecs, maxEvents, new Horizon(0), Long.MAX_VALUE);
   }
 
-  /** Leaves out the observations that ended before the horizon, and skips their events. */
+  /**
+   * Leaves out the observations that ended before the horizon, and skips their events. It also
+   * leaves out those that began after {@code latestMillis}, but reads on for the ends of the
+   * others.
+   */
   public static ObservedJournal read(
-      String origin, RecordSource source, EventCodecs codecs, long maxEvents, Horizon horizon) {
+      String origin,
+      RecordSource source,
+      EventCodecs codecs,
+      long maxEvents,
+      Horizon horizon,
+      long latestMillis) {
     ObservedJournal journal =
-        new ObservedJournal(origin, codecs, source.streams().contains(Streams.NODE), horizon);
+        new ObservedJournal(
+            origin, codecs, source.streams().contains(Streams.NODE), horizon, latestMillis);
     readNewest(source, Streams.VALIDATORS, maxEvents).forEach(journal::noteRotation);
     if (journal.knowsMisses) {
       journal.new NodeStream().read(source, maxEvents);
@@ -223,7 +240,7 @@ public final class ObservedJournal {
   }
 
   private void addObservation(Observation one) {
-    if (one.span().untilMillis() >= horizon.millis()) {
+    if (one.span().untilMillis() >= horizon.millis() && one.span().fromMillis() <= latestMillis) {
       observations.add(one);
     }
   }
@@ -332,6 +349,9 @@ public final class ObservedJournal {
   private final class NodeStream {
     private final Map<String, OpenCondition> conditions = new LinkedHashMap<>();
     private final Map<Lane, List<Stretch>> lanes = new LinkedHashMap<>();
+
+    /** The first stretch after {@link #latestMillis} stays, to show whether a gap goes on. */
+    private final SetMultimap<Lane, ChainId> keptLate = LinkedHashMultimap.create();
 
     /** The first report of each chain's newest stall. */
     private final Map<String, NodeEvent.ConditionStarted> stalls = new HashMap<>();
@@ -475,6 +495,9 @@ public final class ObservedJournal {
       if (duty instanceof DutyEvent.HeightsMissed own) {
         lane = new Lane(Observation.MISSED, duty.isUnbroken() ? "" : SUM_OF_STRETCHES);
         guess = own.cause();
+      }
+      if (entry.millis() > latestMillis && !keptLate.put(lane, duty.chain())) {
+        return;
       }
       lanes
           .computeIfAbsent(lane, first -> new ArrayList<>())

@@ -3,13 +3,16 @@ package org.alphadelta.journal.inspect.explain;
 import static org.alphadelta.journal.inspect.explain.BadNight.millis;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Suppliers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.alphadelta.core.chain.ChainKind;
+import org.alphadelta.journal.DutyEvent;
 import org.alphadelta.journal.HomeEvent;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.NodeEvent;
@@ -33,6 +36,10 @@ class LongPastTest {
 
   @TempDir private Path directory;
   private final BadNight night = BadNight.ofValidator(1);
+  private final Supplier<IncidentStory> whole =
+      Suppliers.memoize(
+          () ->
+              IncidentStory.of(RecordSource.of(night.records()), Histories.CODECS, Long.MAX_VALUE));
 
   private void addRoutine(long from, long until) {
     for (long second = from; second < until; second += HOUR) {
@@ -51,7 +58,12 @@ class LongPastTest {
         horizon ->
             List.of(
                 ObservedJournal.read(
-                    "", source, Histories.CODECS, Long.MAX_VALUE, new Horizon(horizon))));
+                    "",
+                    source,
+                    Histories.CODECS,
+                    Long.MAX_VALUE,
+                    new Horizon(horizon),
+                    Long.MAX_VALUE)));
   }
 
   private String assertTellsAllSince(RecordSource source, long second) {
@@ -59,11 +71,82 @@ class LongPastTest {
         readSince(source, second).limitToPeriod(millis(second), Long.MAX_VALUE).toText();
     assertThat(told)
         .as("since second %s", second)
-        .isEqualTo(
-            IncidentStory.of(RecordSource.of(night.records()), Histories.CODECS, Long.MAX_VALUE)
-                .limitToPeriod(millis(second), Long.MAX_VALUE)
-                .toText());
+        .isEqualTo(whole.get().limitToPeriod(millis(second), Long.MAX_VALUE).toText());
     return String.join("\n", told);
+  }
+
+  private IncidentStory assertTellsAllBetween(RecordSource source, long first, long last) {
+    IncidentStory story =
+        IncidentStory.between(
+            millis(first),
+            millis(last),
+            latest ->
+                horizon ->
+                    List.of(
+                        ObservedJournal.read(
+                            "",
+                            source,
+                            Histories.CODECS,
+                            Long.MAX_VALUE,
+                            new Horizon(horizon),
+                            latest)));
+    assertThat(story.limitToPeriod(millis(first), millis(last)).toText())
+        .as("from second %s to %s", first, last)
+        .isEqualTo(whole.get().limitToPeriod(millis(first), millis(last)).toText());
+    return story;
+  }
+
+  @Test
+  void keepsNothingFromLongAfterAPeriod() {
+    for (long second = HOUR; second < 10 * DAY; second += HOUR) {
+      night.condition("link-slow", second, second + 20);
+      night.missed(ChainKind.ALPHA, second + 600, second + 610);
+    }
+
+    assertThat(assertTellsAllBetween(RecordSource.of(night.records()), DAY, 2 * DAY).incidents())
+        .hasSizeBetween(48, 60);
+  }
+
+  @Test
+  void explainsAllOfAnOutageThatOutlastsAPeriod() {
+    for (long second = DAY; second < 3 * DAY; second += HOUR) {
+      if (second > 2 * DAY) {
+        night.condition("link-slow", second, second + 20);
+      }
+      night.missed(ChainKind.ALPHA, second, second + HOUR - 1);
+    }
+
+    assertThat(assertTellsAllBetween(RecordSource.of(night.records()), DAY, DAY + HOUR).summary())
+        .contains(2 * DAY + " heights");
+  }
+
+  @Test
+  void followsMissedHeightsAcrossALongPauseOfTheChain() {
+    night.missed(ChainKind.ALPHA, DAY, DAY + 9);
+    night.at(
+        3 * DAY,
+        new DutyEvent.HeightsMissed(
+            Histories.PAIR.chain(ChainKind.ALPHA),
+            BadNight.validator(1),
+            DAY + 10,
+            DAY + 19,
+            10,
+            millis(2 * DAY),
+            millis(2 * DAY + 9),
+            Optional.empty(),
+            Optional.empty()));
+
+    assertThat(assertTellsAllBetween(RecordSource.of(night.records()), DAY, DAY + HOUR).summary())
+        .contains("20 heights");
+  }
+
+  @Test
+  void followsAChainOfConditionsBeyondAPeriod() {
+    for (long second = DAY; second < DAY + 5 * HOUR; second += 300) {
+      night.condition("link-slow", second, second + 299);
+    }
+
+    assertTellsAllBetween(RecordSource.of(night.records()), DAY, DAY + HOUR);
   }
 
   @Test
@@ -128,7 +211,12 @@ class LongPastTest {
               readings.incrementAndGet();
               return List.of(
                   ObservedJournal.read(
-                      "", export, Histories.CODECS, Long.MAX_VALUE, new Horizon(horizon)));
+                      "",
+                      export,
+                      Histories.CODECS,
+                      Long.MAX_VALUE,
+                      new Horizon(horizon),
+                      Long.MAX_VALUE));
             });
 
     assertThat(story.summary()).contains(30 * DAY + " heights");
@@ -229,6 +317,10 @@ class LongPastTest {
 
     for (int i = 0; i < 8; i++) {
       assertTellsAllSince(files, random.nextLong(20 * DAY));
+    }
+    for (int i = 0; i < 3; i++) {
+      long first = random.nextLong(20 * DAY);
+      assertTellsAllBetween(files, first, first + random.nextLong(DAY));
     }
   }
 }
