@@ -73,7 +73,7 @@ final class NodeCodecs {
                       ? describeSigningBan(
                           names, e.key(), e.chain(), DisabledReason.RECOVERED_LATER)
                       : lenientFormat(
-                          "The watermark of key %s on %s was raised up to height %s.",
+                          "The watermark of key %s on %s was raised into height %s.",
                           names.withNetwork(e.chain().network()).format(e.key().firstKey()),
                           e.chain(),
                           e.height())),
