@@ -88,7 +88,7 @@ class NodeEventsTest {
     assertThat(sentence(new NodeEvent.SignStateEnded(any.chain(), any.key(), 0)))
         .endsWith(disabled + "'adn signer stop' has ended its signing.");
     assertThat(sentence(new NodeEvent.SignStateRaised(any.chain(), any.key(), 7)))
-        .endsWith(" up to height 7.");
+        .endsWith(" into height 7.");
   }
 
   private static String sentence(Canonical event) {
