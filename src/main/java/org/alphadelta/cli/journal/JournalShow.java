@@ -17,18 +17,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.OutputFormat;
 import org.alphadelta.core.Durations;
 import org.alphadelta.core.ExitCode;
-import org.alphadelta.core.Hash;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ValidatorNames;
 import org.alphadelta.core.condition.Severity;
 import org.alphadelta.journal.EventId;
-import org.alphadelta.journal.JournalRecord;
+import org.alphadelta.journal.inspect.explain.GapNotes;
 import org.alphadelta.journal.inspect.explain.IncidentStory;
 import org.alphadelta.journal.inspect.read.EventFilter;
 import org.alphadelta.journal.inspect.read.MergedTimeline;
@@ -124,8 +122,7 @@ final class JournalShow extends AdnCommand {
   private Optional<Integer> tail = Optional.empty();
   private Consumer<String> notes = this::printNote;
 
-  /** Read when the first line of a gap needs them, and again after each poll. */
-  private Optional<Map<Hash, Supplier<String>>> incidents = Optional.empty();
+  private GapNotes gapNotes = new GapNotes(this::readIncidents, false, false);
 
   private long sinceMillis;
   private long untilMillis;
@@ -185,6 +182,7 @@ final class JournalShow extends AdnCommand {
       filter = options.toFilter(journals, context().codecs(), this::printNote);
       sinceMillis = filter.sinceMillis();
       untilMillis = filter.untilMillis();
+      gapNotes = new GapNotes(this::readIncidents, from.isPresent(), limit < Long.MAX_VALUE);
       merged = new MergedTimeline(line -> printOrBuffer(line, filter));
       goesOn = printExisting(merged, filter);
     } finally {
@@ -284,13 +282,13 @@ final class JournalShow extends AdnCommand {
   }
 
   private void tailNewEvents(MergedTimeline merged, EventFilter filter) {
-    incidents = Optional.empty();
+    gapNotes.forget();
     Deque<Long> counts = new ArrayDeque<>(Collections.nCopies(POLLS_HELD, 0L));
     while (awaitNextPoll()
         && readAndEmitEvents(journal -> journal.poll(filter::includes, progress()), merged, filter)
         && merged.emitLinesUpTo(counts.remove())) {
       counts.add(merged.lineCount());
-      incidents = Optional.empty();
+      gapNotes.forget();
     }
   }
 
@@ -377,25 +375,20 @@ final class JournalShow extends AdnCommand {
 
   /** For missed heights or a stall, returns what the nodes observed at that time. */
   private Optional<String> describeConcurrentObservations(Line line) {
-    Optional<JournalRecord> gap =
-        line.firstCopy()
-            .item()
-            .asRecord()
-            .filter(
-                record ->
-                    IncidentStory.isMissOrStallEvent(
-                        line.firstCopy().origin().codecs().decode(record)));
-    if (gap.isPresent() && incidents.isEmpty()) {
-      long maxEvents = follow || last.isPresent() ? IncidentStory.RECENT_EVENTS : Long.MAX_VALUE;
-      incidents =
-          Optional.of(
-              FollowedJournal.readIncidents(
-                      journals, maxEvents, sinceMillis, untilMillis, progress())
-                  .indexByRecord());
-    }
-    return gap.map(record -> incidents.orElseThrow().get(record.link()))
-        .map(Supplier::get)
-        .filter(text -> !text.isEmpty());
+    Copy copy = line.firstCopy();
+    return copy.item()
+        .asRecord()
+        .filter(record -> IncidentStory.isMissOrStallEvent(copy.origin().codecs().decode(record)))
+        .flatMap(gap -> gapNotes.describe(gap, line.occurredMillis()));
+  }
+
+  private IncidentStory readIncidents(long fromMillis, long toMillis) {
+    return FollowedJournal.readIncidents(
+        journals,
+        follow || last.isPresent() ? IncidentStory.RECENT_EVENTS : Long.MAX_VALUE,
+        Math.max(sinceMillis, fromMillis),
+        Math.min(untilMillis, toMillis),
+        progress());
   }
 
   @Override

@@ -229,7 +229,7 @@ public final class FollowedJournal {
     return IncidentStory.between(
         sinceMillis,
         untilMillis,
-        latest -> horizon -> observe(journals, maxEvents, horizon, latest, progress));
+        (horizon, latest) -> observe(journals, maxEvents, horizon, latest, progress));
   }
 
   private static List<ObservedJournal> observe(

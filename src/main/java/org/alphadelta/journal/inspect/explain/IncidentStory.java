@@ -72,24 +72,29 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
     }
   }
 
+  /** Reads the journals, see {@link ObservedJournal#read}. */
+  public interface Reader {
+    List<ObservedJournal> read(long horizonMillis, long latestMillis);
+  }
+
   /**
-   * Like {@link #since}, but keeps nothing that began long after {@code untilMillis}, unless an
-   * incident of the period lasts that long.
-   *
-   * @param readUpTo takes the latest beginning to keep, and gives the reader for {@link #since}
+   * Like {@link #since}, but keeps nothing that began long after {@code untilMillis} and after the
+   * incidents of the period.
    */
-  public static IncidentStory between(
-      long sinceMillis,
-      long untilMillis,
-      LongFunction<LongFunction<List<ObservedJournal>>> readUpTo) {
-    long latestMillis = LongMath.saturatedAdd(untilMillis, LEAD_MILLIS);
-    IncidentStory story = since(sinceMillis, readUpTo.apply(latestMillis));
-    return latestMillis < Long.MAX_VALUE
-            && story
-                .limitToPeriod(sinceMillis, untilMillis)
-                .goesOnAfter(latestMillis - LEAD_MILLIS / 2)
-        ? since(sinceMillis, readUpTo.apply(Long.MAX_VALUE))
-        : story;
+  public static IncidentStory between(long sinceMillis, long untilMillis, Reader reader) {
+    for (long lead = LEAD_MILLIS; ; lead = widen(lead)) {
+      long latest = LongMath.saturatedAdd(untilMillis, lead);
+      IncidentStory story = since(sinceMillis, horizon -> reader.read(horizon, latest));
+      if (latest == Long.MAX_VALUE
+          || !story.limitToPeriod(sinceMillis, untilMillis).goesOnAfter(latest - LEAD_MILLIS / 2)) {
+        return story;
+      }
+    }
+  }
+
+  /** Each reading goes on to the end of the journals, so a reach grows in a few large steps. */
+  static long widen(long reachMillis) {
+    return LongMath.saturatedMultiply(reachMillis, 16);
   }
 
   /** Returns whether later observations may belong to an incident, or explain it. */

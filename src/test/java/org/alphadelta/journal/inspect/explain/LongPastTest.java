@@ -80,16 +80,15 @@ class LongPastTest {
         IncidentStory.between(
             millis(first),
             millis(last),
-            latest ->
-                horizon ->
-                    List.of(
-                        ObservedJournal.read(
-                            "",
-                            source,
-                            Histories.CODECS,
-                            Long.MAX_VALUE,
-                            new Horizon(horizon),
-                            latest)));
+            (horizon, latest) ->
+                List.of(
+                    ObservedJournal.read(
+                        "",
+                        source,
+                        Histories.CODECS,
+                        Long.MAX_VALUE,
+                        new Horizon(horizon),
+                        latest)));
     assertThat(story.limitToPeriod(millis(first), millis(last)).toText())
         .as("from second %s to %s", first, last)
         .isEqualTo(whole.get().limitToPeriod(millis(first), millis(last)).toText());
@@ -118,6 +117,62 @@ class LongPastTest {
 
     assertThat(assertTellsAllBetween(RecordSource.of(night.records()), DAY, DAY + HOUR).summary())
         .contains(2 * DAY + " heights");
+  }
+
+  @Test
+  void keepsNothingFromLongAfterAnOutageThatOutlastsAPeriod() {
+    night.missed(ChainKind.ALPHA, DAY, DAY + 5 * HOUR);
+    addRoutine(DAY + 6 * HOUR, 20 * DAY);
+
+    assertThat(assertTellsAllBetween(RecordSource.of(night.records()), DAY, DAY + HOUR).incidents())
+        .hasSizeLessThan(40);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void readsTheNotesOfAListingOnlyAsFarAsItGoes(boolean isClockSetBack) {
+    for (long second = HOUR; second < 40 * DAY; second += 6 * HOUR) {
+      night.condition("link-slow", second, second + 20);
+      night.missed(ChainKind.ALPHA, second + 5, second + 15);
+    }
+    RecordSource source = RecordSource.of(night.records());
+    List<JournalRecord> gaps =
+        night.records().stream()
+            .filter(record -> IncidentStory.isMissOrStallEvent(Histories.CODECS.decode(record)))
+            .toList();
+    List<Integer> kept = new ArrayList<>();
+    GapNotes notes =
+        new GapNotes(
+            (since, until) -> {
+              IncidentStory story =
+                  IncidentStory.between(
+                      since,
+                      until,
+                      (horizon, latest) ->
+                          List.of(
+                              ObservedJournal.read(
+                                  "",
+                                  source,
+                                  Histories.CODECS,
+                                  Long.MAX_VALUE,
+                                  new Horizon(horizon),
+                                  latest)));
+              kept.add(story.incidents().size());
+              return story;
+            },
+            true,
+            true);
+    var expected = whole.get().indexByRecord();
+
+    for (int line = 0; line < 10; line++) {
+      int number = 80 + (isClockSetBack ? -line : line);
+      JournalRecord gap = gaps.get(number);
+      assertThat(notes.describe(gap, millis(HOUR + number * 6 * HOUR + 15)))
+          .contains(expected.get(gap.link()).get());
+    }
+
+    assertThat(kept).hasSize(2).allMatch(count -> count < gaps.size() * 0.6);
+    assertThat(kept.getFirst()).isLessThan(12);
   }
 
   @Test
