@@ -90,14 +90,16 @@ public final class HandMadeRun {
   static final long GATE = 2;
   static final long ACTIVATION = 3;
   static final long INTERVAL_MILLIS = 100;
-  public static final GenesisPair SOURCE = pair(0, ALL, Optional.empty());
-  public static final GenesisPair TARGET = pair(1, DEPARTING, Optional.of(SOURCE.alpha().hash()));
+  public static final GenesisPair SOURCE = pair(0, ALL, Optional.empty(), INTERVAL_MILLIS);
+  public static final GenesisPair TARGET =
+      pair(1, DEPARTING, Optional.of(SOURCE.alpha().hash()), INTERVAL_MILLIS);
 
   private final VerificationCache cache = new VerificationCache(true);
   private final List<Entry> entries = new ArrayList<>();
   private final List<Rule> rules = new ArrayList<>();
   private final Map<ChainName, ChainReplay> chains = new EnumMap<>(ChainName.class);
   private Scenario.Expectations expect = Scenario.Expectations.NONE;
+  private final GenesisPair source;
   private GenesisPair target = TARGET;
   private List<OperationCall> operations = List.of();
   Deployment deployment = Deployment.DEFAULT;
@@ -106,13 +108,18 @@ public final class HandMadeRun {
   private long millis;
 
   public HandMadeRun(Mode mode, String... byzantine) {
+    this(mode, SOURCE, byzantine);
+  }
+
+  private HandMadeRun(Mode mode, GenesisPair source, String... byzantine) {
+    this.source = source;
     List<Roster.Node> nodes = new ArrayList<>();
     for (String name : NAMES) {
       Roster.Part part = name.equals("j") ? Roster.Part.JOINER : Roster.Part.GOVERNOR;
       nodes.add(new Roster.Node(name, part, key(name), List.of(byzantine).contains(name)));
     }
     add(new Event.RunStarted(mode, new Roster(nodes)));
-    add(new Event.GenesisCreated(PairName.SOURCE, SOURCE));
+    add(new Event.GenesisCreated(PairName.SOURCE, source));
     add(new Event.GenesisCreated(PairName.TARGET, TARGET));
     for (String name : NAMES.subList(0, 4)) {
       add(new Event.NodeStarted(name));
@@ -121,6 +128,11 @@ public final class HandMadeRun {
     for (ChainName chain : EnumSet.range(ChainName.ALPHA, ChainName.NEW_DELTA)) {
       chains.put(chain, new ChainReplay(chain, genesis(chain), cache));
     }
+  }
+
+  /** Returns a run whose first chains have another block interval, and cannot be upgraded. */
+  static HandMadeRun withBlockInterval(Mode mode, long intervalMillis) {
+    return new HandMadeRun(mode, pair(0, ALL, Optional.empty(), intervalMillis));
   }
 
   public static PublicKey key(String node) {
@@ -132,8 +144,9 @@ public final class HandMadeRun {
         Stream.of(names).map(name -> new Member(key(name), Role.GOVERNOR)).toList());
   }
 
-  private static GenesisPair pair(int generation, Committee members, Optional<Hash> predecessor) {
-    var chain = new ChainParameters(INTERVAL_MILLIS, 8, 5, 1, 10_000, 1, 1, INTERVAL_MILLIS, 2, 3);
+  private static GenesisPair pair(
+      int generation, Committee members, Optional<Hash> predecessor, long intervalMillis) {
+    var chain = new ChainParameters(intervalMillis, 8, 5, 1, 10_000, 1, 1, INTERVAL_MILLIS, 2, 3);
     List<GenesisAccount> accounts =
         members.keys().stream().map(k -> new GenesisAccount(k, 1_000)).toList();
     Function<ChainKind, GenesisParameters> of =
@@ -145,7 +158,7 @@ public final class HandMadeRun {
   }
 
   Genesis genesis(ChainName chain) {
-    return (chain.pair() == PairName.SOURCE ? SOURCE : target).of(chain.kind());
+    return (chain.pair() == PairName.SOURCE ? source : target).of(chain.kind());
   }
 
   Signature sign(String node, Bytes message) {
@@ -300,7 +313,7 @@ public final class HandMadeRun {
 
   public SignedTransaction transaction(String sender, long sequence, Payload payload) {
     return TestChains.sign(
-        SOURCE.alpha().header().chain(), KEYS.get(NAMES.indexOf(sender)), sequence, payload);
+        source.alpha().header().chain(), KEYS.get(NAMES.indexOf(sender)), sequence, payload);
   }
 
   /** Returns a valid next block. */

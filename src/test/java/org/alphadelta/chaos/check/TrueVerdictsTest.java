@@ -91,6 +91,21 @@ class TrueVerdictsTest {
     assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
   }
 
+  @ParameterizedTest(name = "blocks {0} s apart, says silent after a pause of {1} s: {2}")
+  @CsvSource({"4, 4, INVALID", "60, 61, INVALID", "4, 20, VALID"})
+  void theBlockIntervalIsNoPause(int intervalSeconds, int pauseSeconds, Verdict verdict) {
+    HandMadeRun run = HandMadeRun.withBlockInterval(Mode.SIM, 1_000L * intervalSeconds);
+    for (int block = 0; block < 10; block++) {
+      run.pass(1_000L * intervalSeconds);
+      run.grow(ALPHA, 1);
+    }
+    run.pass(1_000L * pauseSeconds);
+    run.grow(ALPHA, 1);
+    run.add(says("v1", "silent"));
+
+    assertThat(run.verdict("true-verdicts")).isEqualTo(verdict);
+  }
+
   private static void asksAPeer(HandMadeRun run, String node) {
     run.send(node, ALPHA, new ConsensusMessage.HeightQuery(3));
   }

@@ -39,9 +39,14 @@ public final class TrueVerdicts extends NamedProperty {
 
   /** A validator's newest signature, and since when it has left out no height and made no pause. */
   private record Streak(Position newest, long newestMillis, Moment since) {
-    /** After a pause, a node may rightly have called its validator silent a moment ago. */
-    boolean isContinuedBy(Position next, long millis) {
-      return next.height() <= newest.height() + 1 && millis - newestMillis < SIGNING_MILLIS;
+    /**
+     * After a pause, a node may rightly have called its validator silent a moment ago. The wait for
+     * the next block is no pause.
+     */
+    boolean isContinuedBy(Position next, long millis, ObservedChain chain) {
+      long interval = chain.parameters(chain.height() + 1).blockIntervalMillis();
+      return next.height() <= newest.height() + 1
+          && millis - newestMillis < interval + SIGNING_MILLIS;
     }
   }
 
@@ -81,7 +86,7 @@ public final class TrueVerdicts extends NamedProperty {
     Streak before = streaks.get(key);
     if (sighting.valid() && (before == null || at.compareTo(before.newest()) > 0)) {
       Moment since =
-          before != null && before.isContinuedBy(at, run.millis())
+          before != null && before.isContinuedBy(at, run.millis(), run.chain(sighting.chain()))
               ? before.since()
               : new Moment(at.height(), run.millis());
       streaks.put(key, new Streak(at, run.millis(), since));
