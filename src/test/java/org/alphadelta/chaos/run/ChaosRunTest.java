@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +103,29 @@ class ChaosRunTest {
     }
   }
 
+  public record AtMost(long blocks) implements Property {
+    public AtMost() {
+      this(0);
+    }
+
+    @Override
+    public String name() {
+      return "at-most-" + blocks;
+    }
+
+    @Override
+    public String description() {
+      return "No chain has more blocks than that.";
+    }
+
+    @Override
+    public void onBlock(FinalBlock block, RunFacts run, PropertyFindings findings) {
+      if (run.chains().stream().anyMatch(chain -> chain.height() > blocks)) {
+        findings.violation("There are too many blocks.");
+      }
+    }
+  }
+
   private static ChaosRun onEngine(String text) {
     return ChaosRun.text(text).on(Mode.ENGINE);
   }
@@ -162,6 +186,27 @@ class ChaosRunTest {
     assertThatThrownBy(() -> run.run(directory))
         .isInstanceOf(OperatorError.class)
         .hasMessageContainingAll("'blocks'", "constructor without parameters");
+  }
+
+  @Test
+  void aSimulationSaysSoEvenIfItsInstanceHasAnotherName(@TempDir Path directory) {
+    ChaosRun run = ChaosRun.text(TINY).checking(() -> new AtMost(1_000));
+
+    assertThatThrownBy(() -> run.run(directory))
+        .isInstanceOf(OperatorError.class)
+        .hasMessageContainingAll("'at-most-0'", "constructor without parameters");
+  }
+
+  @Test
+  void checksAPropertyThatHasNoClassFile() {
+    Supplier<Property> proxy =
+        () -> {
+          Property real = new NoBlocks();
+          return Reflection.newProxy(
+              Property.class, (self, method, arguments) -> method.invoke(real, arguments));
+        };
+
+    onEngine(TINY).checking(proxy).assertVerdict(Verdict.INVALID);
   }
 
   @Test

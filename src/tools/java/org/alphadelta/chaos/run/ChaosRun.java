@@ -92,6 +92,10 @@ public final class ChaosRun {
    */
   public ChaosRun checking(Supplier<? extends Property> property) {
     Property sample = property.get();
+    if (sample.getClass().getProtectionDomain().getCodeSource() == null) {
+      // A proxy, for example, has no file that a replay could name.
+      return and(new ChaosCatalog(Behaviors.NONE, List.of(property), List.of()));
+    }
     List<Path> code = codeLocation(sample);
     List<Path> loaded = Extensions.canCreate(sample.getClass(), Property.class) ? code : List.of();
     return and(

@@ -112,7 +112,7 @@ public record ScenarioRunner(
   private static void requireSameViolations(Result simulated, Result again) {
     for (Result.PropertyResult violated : simulated.violatedProperties()) {
       if (again.properties().stream()
-          .anyMatch(one -> one.name().equals(violated.name()) && one.findings().isEmpty())) {
+          .noneMatch(one -> one.name().equals(violated.name()) && !one.findings().isEmpty())) {
         throw OperatorError.usage(
             "The property '%s' has stopped the simulation, but holds when the history is checked again. A simulation creates its own instance, with the constructor without parameters. Put your settings into that constructor, or remove it."
                 .formatted(violated.name()));
