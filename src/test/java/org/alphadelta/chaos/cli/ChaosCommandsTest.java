@@ -11,10 +11,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.alphadelta.chaos.check.Property;
+import org.alphadelta.chaos.check.PropertyFindings;
+import org.alphadelta.chaos.check.RunFacts;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
+import org.alphadelta.chaos.run.ChaosRun;
+import org.alphadelta.chaos.run.Outcome;
 import org.alphadelta.chaos.run.ScenarioSource;
 import org.alphadelta.chaos.scenario.Catalog;
 import org.alphadelta.chaos.scenario.CatalogEntry;
+import org.alphadelta.chaos.scenario.Extensions;
+import org.alphadelta.chaos.scenario.Mode;
 import org.alphadelta.chaos.scenario.file.ScenarioReader;
 import org.alphadelta.cli.Cli;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +41,29 @@ class ChaosCommandsTest {
   private static final String DUPLICATES = "faults = [{ does = duplicate }, { does = duplicate }]";
 
   private final ChaosTerminal terminal = new ChaosTerminal();
+
+  public record Picky(boolean isContent) implements Property {
+    public Picky() {
+      this(true);
+    }
+
+    @Override
+    public String name() {
+      return "picky";
+    }
+
+    @Override
+    public String description() {
+      return "It holds unless its argument says otherwise.";
+    }
+
+    @Override
+    public void atEnd(RunFacts run, PropertyFindings findings) {
+      if (!isContent) {
+        findings.violation("It is not content.");
+      }
+    }
+  }
 
   private static Path scenario(Path directory, String rules) throws IOException {
     return Files.writeString(Files.createTempFile(directory, "tiny", ".conf"), TINY + rules);
@@ -71,6 +102,25 @@ class ChaosCommandsTest {
     JsonNode again = replay(run, 0, directory.resolve("again"));
     assertThat(again.path("identical").asBoolean()).isTrue();
     assertThat(again.path("seed").asLong()).isEqualTo(9);
+  }
+
+  @Test
+  @Tag("slow")
+  void aReplayThatLacksTheArgumentsOfAViolatedPropertySaysSo(@TempDir Path directory) {
+    Path out = directory.resolve("out");
+    Outcome run = ChaosRun.text(TINY).on(Mode.ENGINE).checking(() -> new Picky(false)).run(out);
+    Path with = Extensions.pathOf(Picky.class);
+
+    Cli.Outcome again =
+        terminal.type("replay", out, "--with", with, "--out", directory.resolve("again"));
+
+    assertThat(run.verdict()).isEqualTo(Verdict.INVALID);
+    assertThat(again.exitsWith(4).out()).contains("history is identical");
+    assertThat(again.err()).contains("violated 'picky'", "constructor without parameters");
+    assertThat(terminal.type("replay", out, "--with", with, "--check-only").exitsWith(0).err())
+        .contains("violated 'picky'");
+    assertThat(terminal.type("replay", out, "--out", directory.resolve("bare")).exitsWith(4).err())
+        .contains("violated 'picky'");
   }
 
   @Test

@@ -47,7 +47,7 @@ import tools.jackson.databind.node.ObjectNode;
     description = {
       "Repeat a run with the same scenario, seed and mode, or check its history again.",
       "The earlier run is never changed. Exits like 'adn chaos run', and with 4 if a simulated "
-          + "replay is valid but has another history. With --until, it exits with 0, or with 4 if the history is another."
+          + "replay is valid but has another history, or misses a violation of your own property. With --until, it exits with 0, or with 4 if the history is another."
     },
     footer = {
       "  adn chaos replay adn-chaos/one-equivocator-1",
@@ -144,6 +144,7 @@ public final class ReplayCommand extends ChaosCommand {
                 + ", so the history, the scenario or the properties have changed since."
                 + " --check-only does not update the report.");
     print(lines, json);
+    describeLostViolations(stored, result, catalog).forEach(this::say);
     return Outcome.exitCode(result.verdict());
   }
 
@@ -177,10 +178,32 @@ public final class ReplayCommand extends ChaosCommand {
               ? "Next: judge the earlier history with --check-only, or compare the two files."
               : ResultText.nextStep(json));
       print(lines, json);
-      return differs && run.verdict() == Verdict.VALID
+      List<String> lost =
+          mode == Mode.REAL ? List.of() : describeLostViolations(stored, run.result(), catalog);
+      lost.forEach(this::say);
+      return (differs || !lost.isEmpty()) && run.verdict() == Verdict.VALID
           ? ExitCode.CANNOT_TELL
           : Outcome.exitCode(run.verdict());
     }
+  }
+
+  /**
+   * Returns a warning for each of the user's properties that the earlier run has violated, if the
+   * verdict is now valid. No file has the arguments that a test gave to a constructor.
+   */
+  private static List<String> describeLostViolations(
+      StoredRun stored, Result now, ChaosCatalog catalog) {
+    if (now.verdict() != Verdict.VALID) {
+      return List.of();
+    }
+    List<String> own = catalog.properties().stream().map(one -> one.get().name()).toList();
+    List<String> checked = now.properties().stream().map(Result.PropertyResult::name).toList();
+    return stored.violatedProperties().stream()
+        .filter(name -> own.contains(name) || !checked.contains(name))
+        .map(
+            "warning: The earlier run violated '%s', and the replay does not. A replay has only the properties in --with, and creates each with its constructor without parameters. If a test gave it arguments, put them into that constructor."
+                ::formatted)
+        .toList();
   }
 
   /** Returns the milliseconds of a moment that lies within the run. */

@@ -1,5 +1,6 @@
 package org.alphadelta.chaos.cli;
 
+import com.google.common.collect.Streams;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.alphadelta.chaos.history.Verdict;
 import org.alphadelta.chaos.run.ChaosCatalog;
 import org.alphadelta.chaos.run.RunDirectory;
 import org.alphadelta.chaos.run.ScenarioSource;
@@ -104,6 +106,14 @@ record StoredRun(RunDirectory directory, Path history, JsonNode result) {
   /** Returns whether the run had jars of the user, and this command has none. */
   boolean lacksExtensionJars(ChaosCatalog catalog) {
     return catalog.jars().isEmpty() && usedExtensionJars();
+  }
+
+  /** Returns the names of the properties that the run has violated. */
+  List<String> violatedProperties() {
+    return Streams.stream(result.path("properties"))
+        .filter(one -> one.path("verdict").asString("").equals(Verdict.INVALID.label()))
+        .map(one -> one.path("name").asString(""))
+        .toList();
   }
 
   private boolean usedExtensionJars() {
