@@ -249,7 +249,8 @@ final class ReplayedNode {
                     .isPresent()),
             Map.entry(
                 "signing states",
-                signState(id.chain(ALPHA)).exists() && signState(id.chain(DELTA)).exists()),
+                disk.exists(signState(id.chain(ALPHA)).path())
+                    && disk.exists(signState(id.chain(DELTA)).path())),
             Map.entry("genesis", disk.exists(HOME.genesis(id))),
             Map.entry("pointer", new ChainPointer(disk, HOME).read().equals(Optional.of(id))))
         .filter(Map.Entry::getValue)

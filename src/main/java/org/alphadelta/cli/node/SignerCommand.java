@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandGroup;
 import org.alphadelta.cli.HomeOption;
@@ -71,16 +70,6 @@ import picocli.CommandLine.Mixin;
     footer = "  adn signer status --home node1")
 public final class SignerCommand extends CommandGroup {
 
-  /**
-   * Lists the files in the node's {@code signing} directory, which records what the keys have
-   * signed. The list also has an entry for each expected file that is missing.
-   */
-  private static List<SigningFolder.Entry> listSigningEntries(HomeLayout layout) {
-    SigningFolder folder = new SigningFolder(layout);
-    return Stream.concat(folder.readEntries().stream(), folder.findMissingStates().stream())
-        .toList();
-  }
-
   @Command(
       name = "status",
       description =
@@ -101,7 +90,8 @@ public final class SignerCommand extends CommandGroup {
       record Report(String owner, @JsonUnwrapped Record signed) {}
       NodeConfig config = HomeFiles.loadConfig(home.requireHome(), context());
       HomeLayout layout = config.home();
-      SigningReport report = new SigningReport(listSigningEntries(layout));
+      SigningReport report =
+          new SigningReport(new SigningFolder(layout).readEntriesAndMissingStates());
       SigningHold.of(layout).reason().ifPresent(reason -> printNote("note: " + reason));
       HomeFiles.findHomeSigning(config)
           .ifPresent(state -> printRecoveryAdviceIfNeeded(layout, state.readHistory()));

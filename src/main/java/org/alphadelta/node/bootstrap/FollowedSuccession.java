@@ -16,7 +16,6 @@ import org.alphadelta.protocol.genesis.UpgradeCertificate;
 import org.alphadelta.protocol.genesis.UpgradeCertificates;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.genesis.CertificateStore;
-import org.alphadelta.storage.signing.FileSignState;
 
 /** Chooses the generation that this node joins, by following upgrade certificates from its pins. */
 final class FollowedSuccession {
@@ -109,14 +108,8 @@ final class FollowedSuccession {
   private boolean hasSignState(GenesisPairId pair) {
     return environment
         .keys()
-        .map(
-            keys ->
-                new FileSignState(
-                    environment.disk(),
-                    environment.home(),
-                    pair.chain(ChainKind.ALPHA),
-                    keys.identity()))
-        .filter(FileSignState::exists)
+        .map(keys -> environment.home().signState(pair.chain(ChainKind.ALPHA), keys.identity()))
+        .filter(environment.disk()::exists)
         .isPresent();
   }
 

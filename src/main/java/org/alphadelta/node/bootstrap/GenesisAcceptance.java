@@ -72,15 +72,9 @@ final class GenesisAcceptance {
 
   private Outcome attestAndAccept(Verified genesis, Signer governor, GenesisState journal) {
     GenesisPairId id = genesis.pair().id();
-    AttestationSlot slot =
-        new AttestationSlot(
-            environment.disk(),
-            environment.home(),
-            id.network(),
-            id.generation(),
-            governor.publicKey());
     try {
-      return switch (slot.attest(genesis.pair(), governor)) {
+      return switch (AttestationSlot.attest(
+          environment.disk(), environment.home(), genesis.pair(), governor)) {
         case AttestationSlot.Recorded(SignedAttestation own) ->
             cacheAndAccept(genesis, Optional.of(own), journal);
         case AttestationSlot.KeyMissing missing ->

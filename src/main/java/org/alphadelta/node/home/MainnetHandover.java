@@ -259,8 +259,7 @@ public record MainnetHandover(Disk disk, HomeLayout home, SignatureVerifier veri
         genesis.committee().role(key.publicKey()).filter(role -> role == Role.GOVERNOR).isPresent();
     GenesisPairId id = genesis.id();
     if (governor
-        && new AttestationSlot(disk, home, id.network(), id.generation(), key.publicKey())
-                .attest(genesis, key)
+        && AttestationSlot.attest(disk, home, genesis, key)
             instanceof AttestationSlot.Refused refused) {
       throw new StoreDamage(
           home.attestation(id.network().number(), id.generation(), key.publicKey()),

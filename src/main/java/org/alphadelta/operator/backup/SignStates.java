@@ -20,9 +20,9 @@ public final class SignStates {
    */
   public static Map<Path, SignRecord> readAll(HomeLayout home) {
     Map<Path, SignRecord> states = new TreeMap<>();
-    new SigningFolder(home)
-        .readStates()
-        .forEach(state -> states.put(home.root().relativize(state.path()), state.record()));
+    for (SignRecord state : new SigningFolder(home).readStates()) {
+      states.put(home.root().relativize(home.signState(state.chain(), state.validator())), state);
+    }
     return states;
   }
 

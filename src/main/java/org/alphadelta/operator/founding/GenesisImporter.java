@@ -265,10 +265,7 @@ public final class GenesisImporter {
 
   private Optional<SignedAttestation> attest(
       HomeLayout layout, GenesisPair pair, Signer validator) {
-    AttestationSlot slot =
-        new AttestationSlot(
-            disk, layout, pair.id().network(), pair.id().generation(), validator.publicKey());
-    return switch (slot.attest(pair, validator)) {
+    return switch (AttestationSlot.attest(disk, layout, pair, validator)) {
       case AttestationSlot.Recorded recorded -> Optional.of(recorded.attestation());
       case AttestationSlot.KeyMissing missing -> Optional.empty();
       case AttestationSlot.Refused refused -> throw alreadyAttestedError(refused.earlier(), pair);

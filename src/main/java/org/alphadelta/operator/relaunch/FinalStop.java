@@ -25,7 +25,6 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.CommandContext;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.KeyLoader;
-import org.alphadelta.operator.backup.SignStates;
 import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.StopReport;
 import org.alphadelta.protocol.genesis.StopReport.ChainEnd;
@@ -42,6 +41,7 @@ import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.genesis.GenesisFiles;
 import org.alphadelta.storage.genesis.GenesisSummary;
 import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.SigningFolder;
 import org.alphadelta.storage.signing.SigningHold;
 import org.alphadelta.storage.signing.StateClaim;
 
@@ -215,7 +215,7 @@ public final class FinalStop {
 
   /** Asks, stops all signing durably, and returns the signing states. */
   private List<SignRecord> confirmAndStopSigning(HomeLayout layout, Optional<HomeSigning> own) {
-    List<SignRecord> states = List.copyOf(SignStates.readAll(layout).values());
+    List<SignRecord> states = new SigningFolder(layout).readStates();
     confirmStop(layout);
     own.map(HomeSigning::claim).ifPresent(StateClaim::tryRenewIfOriginal);
     SigningHold.of(layout).stoppedMarker().set(List.of());

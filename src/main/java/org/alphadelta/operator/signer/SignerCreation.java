@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.Signer;
@@ -24,7 +23,7 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.KeyLoader;
 import org.alphadelta.operator.access.OperatorShell;
-import org.alphadelta.operator.backup.SignStates;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.state.StateMaintenance;
 import org.alphadelta.signer.state.StateStore;
@@ -169,8 +168,8 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
       try (StateStore moved = home.openState()) {
         StateMaintenance.resume(moved);
       }
-      SignStates.readAll(layout)
-          .values()
+      new SigningFolder(layout)
+          .readStates()
           .forEach(
               record -> FileSignState.overwrite(home.disk(), layout, record.toRemoteSignerStub()));
 
@@ -183,9 +182,9 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
   /** The newest committees come along, so that keys that have left cannot mislead the signer. */
   private static void copySigningStateAndCommittees(HomeLayout node, SignerHome to)
       throws IOException {
-    for (SigningFolder.State entry : new SigningFolder(node).readStates()) {
-      new AtomicFile(to.disk(), to.layout().signing().resolve(entry.path().getFileName()))
-          .replace(Bytes.of(Files.readAllBytes(entry.path())));
+    for (SignRecord state : new SigningFolder(node).readStates()) {
+      new AtomicFile(to.disk(), to.layout().signState(state.chain(), state.validator()))
+          .replace(Bytes.of(Files.readAllBytes(node.signState(state.chain(), state.validator()))));
     }
     for (GenesisSummary known : GenesisFiles.read(to.disk(), node).pairs()) {
       for (ChainKind kind : ChainKind.values()) {
@@ -209,10 +208,7 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
   }
 
   private static void requireMovableState(HomeLayout layout) {
-    SigningFolder folder = new SigningFolder(layout);
-    List<SigningFolder.Entry> entries =
-        Stream.concat(folder.readEntries().stream(), folder.findMissingStates().stream()).toList();
-    for (SigningFolder.Entry entry : entries) {
+    for (SigningFolder.Entry entry : new SigningFolder(layout).readEntriesAndMissingStates()) {
       if (entry instanceof SigningFolder.Damaged damaged) {
         throw damaged.damage();
       }

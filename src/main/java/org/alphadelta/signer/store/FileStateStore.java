@@ -22,12 +22,12 @@ import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.core.codec.Encoded;
 import org.alphadelta.core.codec.Field;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.FileMessage;
 import org.alphadelta.signer.guard.GuardState;
 import org.alphadelta.signer.state.StateStore;
 import org.alphadelta.signer.state.ValidatorState;
 import org.alphadelta.storage.conversion.Conversion;
-import org.alphadelta.storage.conversion.PermissionFolders;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -188,24 +188,8 @@ public final class FileStateStore implements StateStore {
   }
 
   private void prepareFiles() {
-    PermissionFolders.StateWriter writer =
-        new PermissionFolders.StateWriter() {
-          @Override
-          public Path file() {
-            return path(home);
-          }
-
-          @Override
-          public void check() {
-            Content unused = readContent();
-          }
-
-          @Override
-          public void write() {
-            completeValidatorFile();
-          }
-        };
-    Conversion.ofSigner(home.disk(), home.layout(), writer).run(line -> {});
+    Conversion.ofSigner(home.disk(), home.layout(), this::readContent, this::completeValidatorFile)
+        .run(line -> {});
     completeValidatorFile();
     readValidator().chains().forEach(this::openChain);
   }
@@ -238,10 +222,7 @@ public final class FileStateStore implements StateStore {
   private ValidatorState withChainsOnDisk(ValidatorState state) {
     List<ChainId> found =
         new SigningFolder(home.layout())
-            .readStates().stream()
-                .map(one -> one.record().chain())
-                .filter(chain -> home.disk().exists(home.layout().signState(chain, validator)))
-                .toList();
+            .readStatesOf(validator).stream().map(SignRecord::chain).toList();
     return state.edit(
         next -> {
           next.chains.retainAll(found);

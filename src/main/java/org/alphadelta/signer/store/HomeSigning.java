@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.signer.SignerMessage;
 import org.alphadelta.signer.state.StateMaintenance;
 import org.alphadelta.signer.state.StateStore;
@@ -82,9 +83,7 @@ public record HomeSigning(Disk disk, HomeLayout home, List<PublicKey> keys) {
               .orElse(SigningOrigin.recoveryAdvice(home)));
     }
     if (new SigningFolder(home)
-        .readStates().stream()
-            .map(SigningFolder.State::record)
-            .anyMatch(one -> one.validator().equals(validator()) && one.isRemoteSignerStub())) {
+        .readStatesOf(validator()).stream().anyMatch(SignRecord::isRemoteSignerStub)) {
       return Optional.of(
           "A remote signer owns the signing state of "
               + home

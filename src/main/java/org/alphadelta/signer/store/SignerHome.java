@@ -227,7 +227,6 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
           readState(),
           new SigningFolder(layout())
               .readStates().stream()
-                  .map(SigningFolder.State::record)
                   .map(
                       record ->
                           new GuardState(

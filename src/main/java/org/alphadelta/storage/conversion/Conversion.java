@@ -51,11 +51,14 @@ public final class Conversion {
     return new Conversion(disk, home, row, Volumes::freeBytes);
   }
 
-  /** Returns the conversion of a signer's directory. */
+  /** Returns the conversion of a signer's directory; see {@link PermissionFolders}. */
   public static Conversion ofSigner(
-      Disk disk, HomeLayout home, PermissionFolders.StateWriter writer) {
+      Disk disk, HomeLayout home, Runnable checkState, Runnable writeState) {
     return new Conversion(
-        disk, home, List.of(new PermissionFolders(home, writer)), Volumes::freeBytes);
+        disk,
+        home,
+        List.of(new PermissionFolders(home, checkState, writeState)),
+        Volumes::freeBytes);
   }
 
   private static List<Step> stepsOf(StoreFiles store) {

@@ -11,7 +11,7 @@ import org.alphadelta.storage.disk.StoreDamage;
 
 /**
  * Replaces the folders in which a signer up to 0.4.0 kept one file for each permission. Only the
- * package {@code signer} can decode those files, so it supplies a {@link StateWriter}.
+ * package {@code signer} can decode those files, so it supplies the two actions.
  */
 public final class PermissionFolders implements Step {
   public static final String REQUESTS = "requests";
@@ -23,23 +23,19 @@ public final class PermissionFolders implements Step {
   private static final List<String> FOLDERS =
       List.of(REQUESTS, APPROVED, USED, "dismissed", SIGNED, REMEMBERED);
 
-  /** Builds the signer's file of state from these folders, unless it exists. */
-  public interface StateWriter {
-    Path file();
-
-    /** Throws {@link StoreDamage} if the state cannot be read. It changes no file. */
-    void check();
-
-    /** Afterwards, the file is durable, and the directory has no origin of a signing state. */
-    void write();
-  }
-
   private final HomeLayout home;
-  private final StateWriter writer;
+  private final Runnable checkState;
+  private final Runnable writeState;
 
-  PermissionFolders(HomeLayout home, StateWriter writer) {
+  /**
+   * @param checkState throws {@link StoreDamage} if the state cannot be read. It changes no file.
+   * @param writeState builds the signer's file of state from these folders, unless it exists.
+   *     Afterwards, the file is durable, and the directory has no origin of a signing state.
+   */
+  PermissionFolders(HomeLayout home, Runnable checkState, Runnable writeState) {
     this.home = home;
-    this.writer = writer;
+    this.checkState = checkState;
+    this.writeState = writeState;
   }
 
   @Override
@@ -66,20 +62,20 @@ public final class PermissionFolders implements Step {
 
   @Override
   public void check(Progress progress) {
-    if (FileStatus.exists(writer.file())
+    if (FileStatus.exists(home.validatorState())
         && isOpenToEarlierRelease()
         && FileStatus.exists(home.signingOriginFile())) {
       throw new StoreDamage(
-          writer.file(),
+          home.validatorState(),
           0,
           "an earlier version of adn may have signed since this file was written; move it away, and run 'adn signer recover'");
     }
-    writer.check();
+    checkState.run();
   }
 
   @Override
   public void run(Disk disk, Progress progress) {
-    writer.write();
+    writeState.run();
     FOLDERS.forEach(folder -> new FileTree(disk, home.root().resolve(folder)).delete());
   }
 }

@@ -38,7 +38,7 @@ public final class SlotFile implements AutoCloseable {
   private Slot current;
   private Optional<RuntimeException> failure = Optional.empty();
 
-  public record Slot(long sequence, Bytes content) {}
+  private record Slot(long sequence, Bytes content) {}
 
   private SlotFile(Path path, DiskFile file, int slotBytes, Slot current) {
     this.path = path;
@@ -146,7 +146,7 @@ public final class SlotFile implements AutoCloseable {
     file.close();
   }
 
-  public static Slot readNewestSlot(Path path, DiskFile file, int slotBytes) {
+  private static Slot readNewestSlot(Path path, DiskFile file, int slotBytes) {
     if (file.size() != 2L * slotBytes) {
       throw new StoreDamage(
           path, file.size(), "found " + file.size() + " bytes, expected " + 2L * slotBytes);

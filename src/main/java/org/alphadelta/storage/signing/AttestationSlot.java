@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
+import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.codec.Codec;
 import org.alphadelta.protocol.genesis.Attestation;
@@ -67,19 +68,20 @@ public final class AttestationSlot {
    * Signs and stores an attestation of the genesis pair. If the key has already attested this pair,
    * returns the stored attestation.
    */
-  public Outcome attest(GenesisPair pair, Signer governor) {
-    Attestation unsigned = new Attestation(pair.id(), governor.publicKey());
-    Optional<SignedAttestation> earlier = read();
+  public static Outcome attest(Disk disk, HomeLayout home, GenesisPair pair, Signer governor) {
+    GenesisPairId id = pair.id();
+    var slot = new AttestationSlot(disk, home, id.network(), id.generation(), governor.publicKey());
+    Attestation unsigned = new Attestation(id, governor.publicKey());
+    Optional<Outcome> earlier = slot.compareWithStored(unsigned);
     if (earlier.isPresent()) {
-      return earlier.get().attestation().equals(unsigned)
-          ? new Recorded(earlier.get())
-          : new Refused(earlier.get());
+      return earlier.get();
     }
     if (governor instanceof RemoteAttester remote) {
       remote.sendGenesis(pair);
     }
     try {
-      return saveIfAbsent(new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
+      return slot.saveIfAbsent(
+          new SignedAttestation(unsigned, governor.sign(unsigned.signingBytes())));
     } catch (SignerRefused refused) {
       if (refused.lacksKey() || refused.hasLeftChains()) {
         return new KeyMissing();
@@ -89,14 +91,15 @@ public final class AttestationSlot {
   }
 
   public Outcome saveIfAbsent(SignedAttestation signed) {
-    Optional<SignedAttestation> earlier = read();
+    Optional<Outcome> earlier = compareWithStored(signed.attestation());
     if (earlier.isEmpty()) {
       file.replace(signed.canonical());
-      return new Recorded(signed);
     }
-    Attestation said = earlier.get().attestation();
-    return said.equals(signed.attestation())
-        ? new Recorded(earlier.get())
-        : new Refused(earlier.get());
+    return earlier.orElse(new Recorded(signed));
+  }
+
+  private Optional<Outcome> compareWithStored(Attestation wanted) {
+    return read()
+        .map(one -> one.attestation().equals(wanted) ? new Recorded(one) : new Refused(one));
   }
 }

@@ -5,7 +5,6 @@ import static com.google.common.base.Strings.lenientFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.core.ValidatorId;
@@ -58,36 +57,8 @@ public final class FileSignState implements SignState {
     SlotFile.overwrite(disk, file, slotBytes(content), content);
   }
 
-  public boolean exists() {
-    return disk.exists(path);
-  }
-
   public Path path() {
     return path;
-  }
-
-  /**
-   * Creates the signing state file durably, with a record that says that nothing has been signed
-   * yet. Loading and storing never create the file.
-   */
-  public void create() throws IOException {
-    create(SignRecord.initial(chain, validator));
-  }
-
-  /** Creates the file with its first record, so that no crash can leave a lower watermark. */
-  public void create(SignRecord record) throws IOException {
-    Bytes first = record.canonical();
-    slots = Optional.of(use.call(() -> SlotFile.create(disk, path, slotBytes(first), first)));
-  }
-
-  /**
-   * Creates the signing state file unless it exists. Unlike {@link #create}, this can safely be
-   * repeated after a crash.
-   */
-  public void createIfAbsent() throws IOException {
-    if (!exists()) {
-      create();
-    }
   }
 
   @Override
@@ -129,46 +100,11 @@ public final class FileSignState implements SignState {
     return file.size() == 2L * LARGE_SLOT_BYTES ? LARGE_SLOT_BYTES : SLOT_BYTES;
   }
 
-  /**
-   * Applies {@code change} to the stored signing state and stores the result. Callers use this to
-   * forbid signing at or below a height, or to forbid it above a height. The node must not be
-   * signing with this file at the same time.
-   */
-  public SignRecord update(UnaryOperator<SignRecord> change) throws IOException {
-    SignRecord before =
-        load()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        path
-                            + " is missing, so the signing state cannot be changed; see docs/monitoring/damage.md"));
-    SignRecord after = change.apply(before);
-    if (!after.equals(before)) {
-      store(after);
-    }
-    return after;
-  }
-
   @Override
   public void close() {
     slots.ifPresent(SlotFile::close);
     stored = Optional.empty();
     slots = Optional.empty();
-  }
-
-  /**
-   * Reads the record from an open signing state file.
-   *
-   * @throws StoreDamage if the file is damaged
-   */
-  public static SignRecord read(Path path, DiskFile file) {
-    try {
-      return SignRecord.CODEC
-          .decode(SlotFile.readNewestSlot(path, file, slotBytes(file)).content())
-          .orThrow();
-    } catch (IllegalArgumentException e) {
-      throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
-    }
   }
 
   static Optional<SlotFile> open(Disk disk, Path path) {

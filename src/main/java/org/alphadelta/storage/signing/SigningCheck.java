@@ -52,7 +52,6 @@ public final class SigningCheck {
   /** The keys in the home, oldest first. */
   private final List<PublicKey> held;
 
-  private final List<String> origin = new ArrayList<>();
   private final List<LevelFiles.Torn> torn = new ArrayList<>();
 
   private SigningCheck(HomeLayout home, Consumer<StoreDamage> found) {
@@ -104,7 +103,7 @@ public final class SigningCheck {
       }
     }
     runAndReportDamage(() -> new CertificateStore(disk, home).readAll());
-    runAndReportDamage(() -> origin.addAll(SigningOrigin.read(disk, home)));
+    runAndReportDamage(() -> SigningOrigin.read(disk, home));
     runAndReportDamage(
         () -> new CheckedFile(disk, home.validatorState(), MAX_STATE_BYTES).readOrThrow());
     return records;

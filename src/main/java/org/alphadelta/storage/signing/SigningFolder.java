@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.ChainKind;
@@ -87,16 +88,26 @@ public final class SigningFolder {
    *
    * @throws StoreDamage if a signing state or an attestation is damaged
    */
-  public List<State> readStates() {
-    List<State> states = new ArrayList<>();
+  public List<SignRecord> readStates() {
+    List<SignRecord> states = new ArrayList<>();
     for (Entry entry : readEntries()) {
       switch (entry) {
-        case State state -> states.add(state);
+        case State state -> states.add(state.record());
         case Attested attested -> {}
         case Damaged damaged -> throw damaged.damage();
       }
     }
     return states;
+  }
+
+  /** Like {@link #readStates}, without those of any other validator that the home has had. */
+  public List<SignRecord> readStatesOf(ValidatorId validator) {
+    return readStates().stream().filter(state -> state.validator().equals(validator)).toList();
+  }
+
+  /** Returns the entries, and then the {@linkplain #findMissingStates() missing states}. */
+  public List<Entry> readEntriesAndMissingStates() {
+    return Stream.concat(readEntries().stream(), findMissingStates().stream()).toList();
   }
 
   /**

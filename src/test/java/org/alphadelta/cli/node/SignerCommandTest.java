@@ -64,8 +64,12 @@ class SignerCommandTest {
   void initialize() throws IOException {
     Directories.copy(template, directory);
     home = directory.resolve("home");
-    state(ALPHA).create();
-    state(DELTA).create();
+    for (ChainId chain : List.of(ALPHA, DELTA)) {
+      FileSignState.overwrite(
+          new FileDisk(),
+          new HomeLayout(home),
+          SignRecord.initial(chain, new ValidatorId(KEY.publicKey())));
+    }
     signs(ALPHA, 12, 1, VoteType.PREVOTE);
   }
 
@@ -86,7 +90,7 @@ class SignerCommandTest {
 
   private void signs(ChainId chain, long height, int round, VoteType type) throws IOException {
     FileSignState state = state(chain);
-    state.update(record -> record.withSigned(vote(chain, height, round, type)));
+    state.store(state.load().orElseThrow().withSigned(vote(chain, height, round, type)));
     state.close();
   }
 
@@ -130,7 +134,7 @@ class SignerCommandTest {
   @Test
   void showsAMarkAndARaisedWatermark() throws Exception {
     FileSignState state = state(ALPHA);
-    state.update(record -> record.withLastSignableHeight(40).covering(30));
+    state.store(state.load().orElseThrow().withLastSignableHeight(40).covering(30));
     state.close();
 
     assertThat(cli.run("signer", "status", "--home", home).out())

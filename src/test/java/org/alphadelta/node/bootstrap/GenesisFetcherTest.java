@@ -476,9 +476,7 @@ class GenesisFetcherTest extends RestartedActorTest {
   void governorNeverAcceptsAPairOtherThanTheOneItAttested() {
     validator = Optional.of(Actors.pair(1));
     NodeEnvironment environment = Pairs.machine(home, Pairs.pins(RIGHT), validator);
-    new AttestationSlot(
-            environment.disk(), environment.home(), RIGHT.id().network(), 0, Actors.v(1))
-        .attest(WRONG, Actors.pair(1));
+    AttestationSlot.attest(environment.disk(), environment.home(), WRONG, Actors.pair(1));
     needsPeers();
     offers(RIGHT, 2, 6);
     assertThat(news(GenesisFetcher.Contradicted.class).reason()).contains("already attested");

@@ -19,7 +19,6 @@ import java.util.function.BooleanSupplier;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
-import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.protocol.governance.Actors;
@@ -64,7 +63,6 @@ class FileDeliveryTest {
     HomeLayout home = new HomeLayout(directory.resolve("node"));
     new ChainDirectory(disk, home, SOURCE.id()).createIfAbsent(SOURCE);
     new CertificateStore(disk, home).save(CERTIFICATE);
-    AttestationSlot slot = new AttestationSlot(disk, home, NetworkId.TESTNET, 1, FIRST);
     CompletableFuture<Exception> failure = new CompletableFuture<>();
     try (SignerLink link =
         new SignerLink(
@@ -82,9 +80,9 @@ class FileDeliveryTest {
         await(() -> new GenesisCopies(signer.home).findPair(SOURCE.id()).isPresent());
         assertThat(signer.approvals.listPending()).as("while the node stays").isEmpty();
 
-        await(() -> !attests(slot, key) && !signer.approvals.listPending().isEmpty());
+        await(() -> !attests(home, key) && !signer.approvals.listPending().isEmpty());
         signer.approveTheOnlyRequest();
-        await(() -> attests(slot, key));
+        await(() -> attests(home, key));
 
         // The home is now behind its signer, and the source Delta may still need its vote.
         SignerChannels channels = SignerChannels.of(Optional.of(link.keys())).orElseThrow();
@@ -99,9 +97,10 @@ class FileDeliveryTest {
         .contains(ASKS, "signer-needs-certificate");
   }
 
-  private static boolean attests(AttestationSlot slot, Signer key) {
+  private static boolean attests(HomeLayout home, Signer key) {
     try {
-      return slot.attest(TARGET, key) instanceof AttestationSlot.Recorded;
+      return AttestationSlot.attest(new FileDisk(), home, TARGET, key)
+          instanceof AttestationSlot.Recorded;
     } catch (SignerRefused | SignerUnavailable notYet) {
       return false;
     }

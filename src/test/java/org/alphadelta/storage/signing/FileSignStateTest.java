@@ -49,9 +49,8 @@ class FileSignStateTest {
   void keepsTheWholeSignedMessageOnARealDisk(@TempDir Path home) throws IOException {
     HomeLayout layout = new HomeLayout(home);
     FileSignState state = new FileSignState(new FileDisk(), layout, CHAIN, KEY);
-    assertThat(state.exists()).isFalse();
     assertThat(state.load()).isEmpty();
-    state.create();
+    FileSignState.overwrite(new FileDisk(), layout, SignRecord.initial(CHAIN, KEY));
     SignRecord last = SignRecord.initial(CHAIN, KEY);
     for (SignRecord record : signed(7)) {
       state.store(record);
@@ -69,7 +68,7 @@ class FileSignStateTest {
   /** After a failed sync, Linux still shows a write, and no later sync stores it. */
   @Test
   void storesARecordThatOnlyTheCacheHasBeforeItIsUsed() throws IOException {
-    state(disk).create();
+    create(disk);
     FaultyDisk device = disk.copy();
     SignRecord cached = signed(1).getFirst();
     state(disk).store(cached);
@@ -93,14 +92,11 @@ class FileSignStateTest {
   }
 
   @Test
-  void isCreatedOnceAndNeverByStoring() throws IOException {
+  void isNeverCreatedByStoring() throws IOException {
     assertThatThrownBy(() -> state(disk).store(signed(1).get(0)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("is missing");
-    state(disk).create();
-    assertThatThrownBy(() -> state(disk).create()).isInstanceOf(IOException.class);
-    state(disk).createIfAbsent();
-    assertThat(state(disk).load()).contains(SignRecord.initial(CHAIN, KEY));
+    assertThat(state(disk).load()).isEmpty();
   }
 
   @Test
@@ -109,7 +105,7 @@ class FileSignStateTest {
     List<SignRecord> released = new ArrayList<>();
     int checks =
         Faults.everywhere(
-            disk -> state(disk).create(),
+            disk -> create(disk),
             disk -> {
               released.clear();
               FileSignState state = state(disk);
@@ -135,17 +131,17 @@ class FileSignStateTest {
   void isAbsentOrFreshWhenItsCreationIsCutOff() throws IOException {
     Faults.everywhere(
         disk -> {},
-        disk -> state(disk).create(),
-        (how, disk) -> {
-          state(disk).createIfAbsent();
-          assertThat(state(disk).load()).as(how).contains(SignRecord.initial(CHAIN, KEY));
-        });
+        disk -> create(disk),
+        (how, disk) ->
+            assertThat(state(disk).load())
+                .as(how)
+                .isIn(Optional.empty(), Optional.of(SignRecord.initial(CHAIN, KEY))));
   }
 
   @Test
   void neverFallsBackWhenABitOfItChanged() throws IOException {
     FaultyDisk written = new FaultyDisk();
-    state(written).create();
+    create(written);
     FileSignState state = state(written);
     List<SignRecord> records = signed(4);
     for (SignRecord record : records) {
@@ -167,7 +163,7 @@ class FileSignStateTest {
 
   @Test
   void refusesAccessAfterAFailedSync() throws IOException {
-    state(disk).create();
+    create(disk);
     FileSignState state = state(disk);
     state.store(signed(1).get(0));
     disk.scheduleFault(disk.countOperations() + 2, FaultyDisk.Fault.IO_ERROR);
@@ -182,7 +178,7 @@ class FileSignStateTest {
 
   @Test
   void refusesAccessAfterAFullDisk() throws IOException {
-    state(disk).create();
+    create(disk);
     FileSignState state = state(disk);
     disk.limitFreeSpace(10);
     assertThatThrownBy(() -> state.store(signed(1).get(0)))
@@ -193,7 +189,7 @@ class FileSignStateTest {
 
   @Test
   void refusesARecordThatMovesBackwards() throws IOException {
-    state(disk).create();
+    create(disk);
     FileSignState state = state(disk);
     List<SignRecord> records = signed(3);
     state.store(records.get(2));
@@ -206,21 +202,20 @@ class FileSignStateTest {
 
   @Test
   void raisesTheWatermarkAndNeverLowersIt() throws IOException {
-    state(disk).create();
+    create(disk);
     SignRecord raised =
-        state(disk).update(r -> r.withRaisedWatermark(new Position(100, 0, SigningStep.PROPOSAL)));
+        SignRecord.initial(CHAIN, KEY)
+            .withRaisedWatermark(new Position(100, 0, SigningStep.PROPOSAL));
+    state(disk).store(raised);
     assertThat(state(disk).load()).contains(raised);
-    assertThatThrownBy(
-            () ->
-                state(disk)
-                    .update(r -> r.withRaisedWatermark(new Position(99, 0, SigningStep.PROPOSAL))))
+    assertThatThrownBy(() -> raised.withRaisedWatermark(new Position(99, 0, SigningStep.PROPOSAL)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(state(disk).load()).contains(raised);
   }
 
   @Test
   void refusesTheFileOfAnotherChain() throws IOException {
-    state(disk).create();
+    create(disk);
     ChainId other = new ChainId(NetworkId.TESTNET, 1, ChainKind.ALPHA, hash("other"));
     FileSignState otherState = new FileSignState(disk, Faults.HOME, other, KEY);
     disk.rename(state(disk).path(), otherState.path());
@@ -258,13 +253,17 @@ class FileSignStateTest {
             signature));
   }
 
+  private static void create(FaultyDisk disk) {
+    FileSignState.overwrite(disk, Faults.HOME, SignRecord.initial(CHAIN, KEY));
+  }
+
   private static FileSignState state(FaultyDisk disk) {
     return new FileSignState(disk, Faults.HOME, CHAIN, KEY);
   }
 
   /** Stores two records of several sectors, and returns the disk as it was between them. */
   private FaultyDisk storeLargeRecords() throws IOException {
-    state(disk).create();
+    create(disk);
     state(disk).store(large(8));
     state(disk).store(large(9));
     FaultyDisk before = disk.copy();

@@ -39,6 +39,7 @@ import org.alphadelta.protocol.consensus.message.Position;
 import org.alphadelta.protocol.consensus.message.SignedVote;
 import org.alphadelta.protocol.consensus.round.Proposers;
 import org.alphadelta.protocol.consensus.round.Timeouts;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.signer.store.ChainFiles;
 import org.alphadelta.storage.disk.DiskFailure;
@@ -196,7 +197,8 @@ class SignerOnAFailingDiskTest {
   private static FaultyDisk prepared() throws IOException {
     FaultyDisk disk = new FaultyDisk();
     disk.mkdirs(HOME.signing());
-    new FileSignState(disk, HOME, CHAIN, new ValidatorId(KEY.publicKey())).create();
+    FileSignState.overwrite(
+        disk, HOME, SignRecord.initial(CHAIN, new ValidatorId(KEY.publicKey())));
     return disk;
   }
 

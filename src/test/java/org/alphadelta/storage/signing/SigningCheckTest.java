@@ -65,7 +65,7 @@ class SigningCheckTest {
     home = new HomeLayout(folder);
     Files.createDirectories(home.validatorKey().getParent());
     Files.write(home.validatorKey(), new byte[1]);
-    new AttestationSlot(disk, home, NetworkId.DEVNET, 0, KEY).attest(PAIR, VALIDATOR);
+    AttestationSlot.attest(disk, home, PAIR, VALIDATOR);
     new ChainDirectory(disk, home, PAIR.id()).createIfAbsent(PAIR);
     new ChainPointer(disk, home).pointAt(PAIR.id());
     for (ChainKind kind : ChainKind.values()) {
@@ -76,10 +76,15 @@ class SigningCheckTest {
           store.initialize(CHAINS.delta.origin());
         }
       }
-      signState(kind).create();
+      createState(kind, KEY);
     }
     hasSigned(NEWEST);
     logs(4, NEWEST);
+  }
+
+  private void createState(ChainKind kind, PublicKey key) {
+    FileSignState.overwrite(
+        disk, home, SignRecord.initial(PAIR.id().chain(kind), new ValidatorId(key)));
   }
 
   private FileSignState signState(ChainKind kind) {
@@ -166,7 +171,7 @@ class SigningCheckTest {
     OwnMessage older =
         vote(VoteType.PRECOMMIT, 3, Optional.of(CHAINS.alphaBlocks.get(2).block().hash()));
     Files.delete(signState(ChainKind.ALPHA).path());
-    signState(ChainKind.ALPHA).create();
+    createState(ChainKind.ALPHA, KEY);
     hasSigned(older);
     Files.delete(home.consensusLog(PAIR.id(), ChainKind.ALPHA));
     logs(3, older);
@@ -221,7 +226,7 @@ class SigningCheckTest {
     Files.delete(home.attestation(NetworkId.DEVNET.number(), 0, KEY));
 
     Files.delete(signState(ChainKind.ALPHA).path());
-    signState(ChainKind.ALPHA).create();
+    createState(ChainKind.ALPHA, KEY);
     assertThat(missesAttestation()).as("with a key file").isTrue();
 
     Files.delete(home.validatorKey());
@@ -270,11 +275,9 @@ class SigningCheckTest {
     KeyPair next = Actors.pair(2);
     QuickKeys.write(home.validatorKey(), next, Passphrase.of("a passphrase"));
     OwnMessage vote = prevoteOf(next, 5);
-    new FileSignState(disk, home, ALPHA, new ValidatorId(next.publicKey()))
-        .create(SignRecord.initial(ALPHA, new ValidatorId(next.publicKey())).withSigned(vote));
-    new FileSignState(
-            disk, home, PAIR.id().chain(ChainKind.DELTA), new ValidatorId(next.publicKey()))
-        .create();
+    FileSignState.overwrite(
+        disk, home, SignRecord.initial(ALPHA, new ValidatorId(next.publicKey())).withSigned(vote));
+    createState(ChainKind.DELTA, next.publicKey());
     logs(5, vote);
     assertThat(damages()).isEmpty();
   }

@@ -46,8 +46,11 @@ final class ChainHome {
   /** Returns the signing state, which must be durable before any other file of the chain. */
   SignRecord openSignState() throws IOException {
     FaultyDisk disk = node.home().disk();
-    var file = new FileSignState(disk, SimulatedHome.LAYOUT, chain, new ValidatorId(node.key()));
-    file.createIfAbsent();
+    var validator = new ValidatorId(node.key());
+    var file = new FileSignState(disk, SimulatedHome.LAYOUT, chain, validator);
+    if (!disk.exists(file.path())) {
+      FileSignState.overwrite(disk, SimulatedHome.LAYOUT, SignRecord.initial(chain, validator));
+    }
     disk.syncDirectory(SimulatedHome.LAYOUT.signing());
     return file.load().orElseThrow();
   }

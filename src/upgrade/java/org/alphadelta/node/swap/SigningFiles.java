@@ -49,7 +49,7 @@ record SigningFiles(NodeEnvironment environment) {
     }
     AttestationSlot.Outcome outcome;
     try {
-      outcome = attestationSlot(upgrade.target(), key).attest(pair, key);
+      outcome = AttestationSlot.attest(environment.disk(), environment.home(), pair, key);
     } catch (SignerUnavailable | SignerRefused notNow) {
       return Optional.of(Obstacles.ofAwaitedSigner(String.valueOf(notNow.getMessage())));
     }

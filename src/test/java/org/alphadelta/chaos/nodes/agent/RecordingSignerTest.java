@@ -21,6 +21,7 @@ import org.alphadelta.protocol.governance.Actors;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.signing.FileSignState;
+import org.alphadelta.storage.signing.SigningFolder;
 import org.alphadelta.storage.signing.SigningHold;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,9 +66,7 @@ class RecordingSignerTest {
     assertThat(raised.contradicts(forged)).isFalse();
     assertThat(raised.checkSigning(forged)).isInstanceOf(SigningVerdict.Refused.class);
     assertThat(raised.watermark().height()).isEqualTo(height);
-    try (var file = new FileDisk().open(home.signState(CHAIN, new ValidatorId(KEY.publicKey())))) {
-      assertThat(FileSignState.read(home.signing(), file)).isEqualTo(raised);
-    }
+    assertThat(new SigningFolder(home).readStates()).containsExactly(raised);
   }
 
   @Test

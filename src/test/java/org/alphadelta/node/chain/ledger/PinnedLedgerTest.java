@@ -14,6 +14,7 @@ import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Hashes;
+import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.node.chain.ChainEnvironment;
@@ -23,6 +24,7 @@ import org.alphadelta.node.chain.pair.PairWiring;
 import org.alphadelta.node.p2p.mesh.Peers;
 import org.alphadelta.node.runtime.ActorSystemRun;
 import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.consensus.signing.SignRecord;
 import org.alphadelta.protocol.genesis.FollowPolicy;
 import org.alphadelta.protocol.genesis.GenesisPair;
 import org.alphadelta.protocol.genesis.Pins;
@@ -33,7 +35,9 @@ import org.alphadelta.protocol.ledger.TestChains;
 import org.alphadelta.protocol.ledger.block.BlockBatch;
 import org.alphadelta.protocol.ledger.proof.ChainTrust;
 import org.alphadelta.storage.chain.LevelBlockStore;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.signing.FileSignState;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -91,7 +95,10 @@ class PinnedLedgerTest {
   @Test
   void makesNoBlockAndIsNotReadyBelowThePin(@TempDir Path empty) throws Exception {
     Pins pins = pinning(HEIGHT, OTHER).node().pins();
-    Pairs.signState(empty, chains.alpha.chain()).createIfAbsent();
+    FileSignState.overwrite(
+        new FileDisk(),
+        new HomeLayout(empty),
+        SignRecord.initial(chains.alpha.chain(), new ValidatorId(Actors.v(1))));
     start(
         new ChainEnvironment(
             Pairs.machine(empty, pins, Optional.of(Actors.pair(1))), Pairs.settings(Actors.v(1))));
