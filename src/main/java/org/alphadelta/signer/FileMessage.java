@@ -78,10 +78,16 @@ public sealed interface FileMessage extends SignerMessage {
     private static List<Piece> split(boolean isCertificate, Bytes file) {
       List<Piece> pieces = new ArrayList<>();
       for (int at = 0; at < file.length(); at += PIECE_BYTES) {
-        int end = Math.min(file.length(), at + PIECE_BYTES);
-        pieces.add(new Piece(isCertificate, at, file.slice(at, end), end == file.length()));
+        pieces.add(cut(isCertificate, file, at));
       }
       return pieces;
+    }
+
+    /** Returns the piece of a file that begins at an offset, which may be out of range. */
+    public static Piece cut(boolean isCertificate, Bytes file, int offset) {
+      int from = Math.clamp(offset, 0, file.length());
+      int end = Math.min(file.length(), from + PIECE_BYTES);
+      return new Piece(isCertificate, from, file.slice(from, end), end == file.length());
     }
   }
 
@@ -95,14 +101,7 @@ public sealed interface FileMessage extends SignerMessage {
    */
   @Encoded(name = "signer fetch")
   record Fetch(@Field(1) boolean isCertificate, @Field(2) Hash genesis, @Field(3) int offset)
-      implements FileMessage {
-    /** Returns the requested part of a file. */
-    public Piece cutFrom(Bytes file) {
-      int from = Math.clamp(offset, 0, file.length());
-      int end = Math.min(file.length(), from + PIECE_BYTES);
-      return new Piece(isCertificate, from, file.slice(from, end), end == file.length());
-    }
-  }
+      implements FileMessage {}
 
   @Encoded(name = "signer taken")
   record Taken() implements FileMessage {}

@@ -140,8 +140,7 @@ final class FileSender {
   }
 
   private static FileMessage.Inventory fetchInventory(SignerSession session) {
-    if (session.ask(new FileMessage.Poll(), SignerSession.MAX_OPEN).join()
-        instanceof FileMessage.Inventory inventory) {
+    if (session.ask(new FileMessage.Poll()).join() instanceof FileMessage.Inventory inventory) {
       return inventory;
     }
     throw SignerSession.notConnectedError();
@@ -149,8 +148,7 @@ final class FileSender {
 
   private static boolean send(SignerSession session, List<FileMessage.Piece> pieces) {
     for (FileMessage.Piece piece : pieces) {
-      if (session.ask(piece, SignerSession.MAX_OPEN).join()
-          instanceof SignerMessage.Refused refused) {
+      if (session.ask(piece).join() instanceof SignerMessage.Refused refused) {
         LogCode.SIGNER_AWAITED.log(
             "the signer has refused {}: {}",
             piece.isCertificate() ? "an upgrade certificate" : "a genesis",

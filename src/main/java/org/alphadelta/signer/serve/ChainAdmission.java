@@ -50,34 +50,16 @@ import org.alphadelta.storage.genesis.CertificateStore;
  *   <li>The new chains get their signing states. Those also allow their network and the
  *       attestation.
  * </ol>
+ *
+ * @param verifier returns the result of {@link #verify}, which it may remember
  */
-public final class ChainAdmission {
-  private final SignerHome home;
-  private final NetworkId network;
-  private final ServedChains chains;
-  private final ApprovalRules approvals;
-  private final RefusalLog refusals;
-  private final Function<UpgradeCertificate, Optional<Rejection>> verifier;
-
-  /**
-   * The parts of a signer that outlast a transaction.
-   *
-   * @param verifier returns the result of {@link #verify}, which it may remember
-   */
-  record Host(
-      SignerHome home,
-      NetworkId network,
-      RefusalLog refusals,
-      Function<UpgradeCertificate, Optional<Rejection>> verifier) {}
-
-  ChainAdmission(Host host, ServedChains chains, ApprovalRules approvals) {
-    this.home = host.home();
-    this.network = host.network();
-    this.chains = chains;
-    this.approvals = approvals;
-    this.refusals = host.refusals();
-    this.verifier = host.verifier();
-  }
+public record ChainAdmission(
+    SignerHome home,
+    NetworkId network,
+    ServedChains chains,
+    ApprovalRules approvals,
+    RefusalLog refusals,
+    Function<UpgradeCertificate, Optional<Rejection>> verifier) {
 
   /**
    * Fails with exit code 10 if the validator may have signed on these chains, and the signer does

@@ -202,7 +202,10 @@ public final class SigningService implements AutoCloseable {
           asked.isCertificate()
               ? home.certificates().read(asked.genesis())
               : copies.find(asked.genesis());
-      return asked.cutFrom(file.map(Canonical::canonical).orElse(Bytes.EMPTY));
+      return FileMessage.Piece.cut(
+          asked.isCertificate(),
+          file.map(Canonical::canonical).orElse(Bytes.EMPTY),
+          asked.offset());
     }
   }
 
@@ -355,10 +358,12 @@ public final class SigningService implements AutoCloseable {
 
     private ChainAdmission admission() {
       return new ChainAdmission(
-          new ChainAdmission.Host(
-              home, network.orElseThrow(), refusals, SigningService.this::verifyOnce),
+          home,
+          network.orElseThrow(),
           chains,
-          approvals);
+          approvals,
+          refusals,
+          SigningService.this::verifyOnce);
     }
 
     /** Checked in each attempt, so that a machine that wakes cannot undo a later command. */
@@ -378,12 +383,18 @@ public final class SigningService implements AutoCloseable {
         case Ruling.Introduction introduction ->
             new SignerMessage.Signed(key.sign(request.message()));
         case Ruling.Unattended unattended -> new SignerMessage.Signed(key.sign(request.message()));
-        case Ruling.Successor successor -> signOnce(request, key);
+        case Ruling.Successor successor -> signUnless(chains.suspension(), request, key);
         case Ruling.Attended(Permission permission) ->
-            isApprovedByNode(request, permission) && permission.vote().isEmpty()
-                ? signOnce(request, key)
-                : signIfApproved(permission, request, key);
-        case Ruling.Rotation rotation -> signRotation(rotation, request, key);
+            signUnless(
+                // An approval of exact bytes ends with their signature, so payments leave nothing
+                // stored.
+                isApprovedByNode(request, permission) && permission.vote().isEmpty()
+                    ? chains.suspension()
+                    : useApproval(permission, request),
+                request,
+                key);
+        case Ruling.Rotation rotation ->
+            signUnless(approveRotation(rotation, request), request, key);
         case Ruling.Attest(Attestation attestation) -> attest(attestation, key);
       };
     }
@@ -402,10 +413,9 @@ public final class SigningService implements AutoCloseable {
       return new ApprovalRules(state, home, isApprovedByNode(request, permission));
     }
 
-    /** An approval of exact bytes ends with their signature, so payments leave nothing stored. */
-    private SignerMessage signOnce(SignerMessage.Sign request, Signer key) {
-      return chains
-          .suspension()
+    private static SignerMessage signUnless(
+        Optional<Rejection> refusal, SignerMessage.Sign request, Signer key) {
+      return refusal
           .<SignerMessage>map(SignerMessage.Refused::of)
           .orElseGet(() -> new SignerMessage.Signed(key.sign(request.message())));
     }
@@ -414,15 +424,14 @@ public final class SigningService implements AutoCloseable {
      * The application alone changes nothing, so the approval can be withdrawn until the transaction
      * is signed.
      */
-    private SignerMessage signRotation(
-        Ruling.Rotation rotation, SignerMessage.Sign request, Signer key) {
+    private Optional<Rejection> approveRotation(
+        Ruling.Rotation rotation, SignerMessage.Sign request) {
       if (!signers.containsKey(rotation.to())) {
-        return SignerMessage.Refused.of(SignerRejections.unknownKey(rotation.to()));
+        return Optional.of(SignerRejections.unknownKey(rotation.to()));
       }
       for (ValidatorState.ListedSigner other : state.validator().signers()) {
         if (!other.keys().contains(rotation.to())) {
-          return SignerMessage.Refused.of(
-              SignerRejections.lacksNextKey(other.name(), rotation.to()));
+          return Optional.of(SignerRejections.lacksNextKey(other.name(), rotation.to()));
         }
       }
       Permission permission =
@@ -430,28 +439,24 @@ public final class SigningService implements AutoCloseable {
       if (chains.suspension().isEmpty()
           && approvalsFor(request, permission).findOrTakeCommand(permission).isPresent()) {
         if (!request.key().equals(rotation.from())) {
-          return new SignerMessage.Signed(key.sign(request.message()));
+          return Optional.empty();
         }
         state.edit(next -> next.keys.add(rotation.to()));
       }
-      return signIfApproved(permission, request, key);
+      return useApproval(permission, request);
     }
 
-    private SignerMessage signIfApproved(
-        Permission permission, SignerMessage.Sign request, Signer key) {
+    private Optional<Rejection> useApproval(Permission permission, SignerMessage.Sign request) {
       if (chains.suspension().isPresent()) {
-        return SignerMessage.Refused.of(chains.suspension().orElseThrow());
+        return chains.suspension();
       }
       if (permission.vote().isPresent()) {
         return new VoteRules(state, approvalsFor(request, permission))
-            .recordOrRefuse(permission, request.isAutomatic(), refusals)
-            .<SignerMessage>map(SignerMessage.Refused::of)
-            .orElseGet(() -> new SignerMessage.Signed(key.sign(request.message())));
+            .recordOrRefuse(permission, request.isAutomatic(), refusals);
       }
-      if (approvals.tryUse(permission)) {
-        return new SignerMessage.Signed(key.sign(request.message()));
-      }
-      return SignerMessage.Refused.of(approvals.requestApproval(permission, refusals));
+      return approvals.tryUse(permission)
+          ? Optional.empty()
+          : Optional.of(approvals.requestApproval(permission, refusals));
     }
 
     SignerMessage report(SignerMessage.AskDecisions asked) {

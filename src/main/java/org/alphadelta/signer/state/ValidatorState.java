@@ -180,7 +180,7 @@ public record ValidatorState(
             .canSignOn(
                 chain,
                 chains.contains(chain),
-                () -> verified,
+                verified,
                 committee -> committee.size() == 1 && committee.keys().stream().allMatch(mayBeOwn));
   }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Digits;
@@ -127,7 +126,7 @@ public record SigningHistory(ValidatorId validator, List<String> lines) {
   public boolean canSignOn(
       ChainId chain,
       boolean hasState,
-      Supplier<List<UpgradeCertificate>> verified,
+      List<UpgradeCertificate> verified,
       Predicate<Committee> mayBeSoleMember) {
     if (lines.isEmpty() || hasStarted(chain)) {
       return hasState && !lines.isEmpty();
@@ -211,9 +210,9 @@ public record SigningHistory(ValidatorId validator, List<String> lines) {
      * the first one, and lead the validator to make it again.
      */
     boolean precedesUpgradeTo(
-        ChainId later, Supplier<List<UpgradeCertificate>> verified, Predicate<Committee> isOwn) {
+        ChainId later, List<UpgradeCertificate> verified, Predicate<Committee> isOwn) {
       return sinceMillis == 0
-          || verified.get().stream()
+          || verified.stream()
               .filter(
                   one ->
                       UpgradeCertificates.successor(one.terms()).chain(later.kind()).equals(later))

@@ -86,7 +86,9 @@ class SignerRecoverTest {
 
   private boolean maySignOn(ChainId chain) {
     ValidatorState state = signer.readState();
-    return state.history().canSignOn(chain, state.chains().contains(chain), List::of, any -> false);
+    return state
+        .history()
+        .canSignOn(chain, state.chains().contains(chain), List.of(), any -> false);
   }
 
   private void has(ChainId chain, long height) {
