@@ -44,7 +44,7 @@ record HomeHistory(Optional<String> release, List<HomeEvent> events) {
   /** Returns the last recovery that the signer has reported, if the journal lacks it. */
   List<HomeEvent> unjournaledSignerEvents(NodeEnvironment node) {
     return node.keys().map(keys -> keys.all().getLast()).orElse(null) instanceof RemoteSigner signer
-        ? recoveryEvent(signer.lastRecoveryTimeMillis())
+        ? recoveryEvent(signer.status().recoveredMillis())
             .filter(event -> !events.contains(event))
             .toList()
         : List.of();

@@ -67,15 +67,17 @@ final class NodeFacts {
   }
 
   Optional<HealthSnapshot.Signer> signerHealth() {
-    return signer().orElse(null) instanceof RemoteSigner remote
-        ? Optional.of(
-            new HealthSnapshot.Signer(
-                remote.isConnected(),
-                remote.describeRequestsAwaitingApproval(),
-                SignerChannels.of(keys).flatMap(SignerChannels::refusal),
-                remote.problems(),
-                remote.singlePointsOfFailure()))
-        : Optional.empty();
+    if (!(signer().orElse(null) instanceof RemoteSigner remote)) {
+      return Optional.empty();
+    }
+    RemoteSigner.Status status = remote.status();
+    return Optional.of(
+        new HealthSnapshot.Signer(
+            status.isConnected(),
+            status.awaitingApproval(),
+            SignerChannels.of(keys).flatMap(SignerChannels::refusal),
+            status.problems(),
+            status.singlePointsOfFailure()));
   }
 
   HealthSnapshot.Machine machineHealth() {

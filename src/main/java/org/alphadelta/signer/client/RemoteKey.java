@@ -3,7 +3,6 @@ package org.alphadelta.signer.client;
 import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -12,7 +11,6 @@ import java.util.concurrent.TimeoutException;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.PublicKey;
-import org.alphadelta.core.Rejection;
 import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signature;
 import org.alphadelta.core.Signer;
@@ -54,13 +52,8 @@ record RemoteKey(PublicKey publicKey, SignerLink link, long commandEndsMillis)
   }
 
   @Override
-  public List<String> singlePointsOfFailure() {
-    return link.singlePointsOfFailure();
-  }
-
-  @Override
-  public List<Rejection> problems() {
-    return link.problems();
+  public Status status() {
+    return link.status();
   }
 
   @Override
@@ -70,24 +63,9 @@ record RemoteKey(PublicKey publicKey, SignerLink link, long commandEndsMillis)
 
   @Override
   public void sendGenesis(GenesisPair genesis) {
-    if (isConnected()) {
+    if (link.session().isPresent()) {
       link.files().queueGenesisAndAwaitDelivery(genesis);
     }
-  }
-
-  @Override
-  public long lastRecoveryTimeMillis() {
-    return link.recoveredMillis();
-  }
-
-  @Override
-  public boolean isConnected() {
-    return link.session().isPresent();
-  }
-
-  @Override
-  public List<String> describeRequestsAwaitingApproval() {
-    return link.awaitingApproval();
   }
 
   @Override

@@ -19,6 +19,7 @@ import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.Printable;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.RemoteSigner;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
@@ -102,21 +103,19 @@ public final class SignerLink implements AutoCloseable {
     return choice.current();
   }
 
-  private SignerMessage.Pong lastPong() {
-    return session().map(SignerSession::lastPong).orElse(SignerMessage.Pong.EMPTY);
-  }
-
-  long recoveredMillis() {
-    return lastPong().recoveredMillis();
-  }
-
-  List<String> awaitingApproval() {
-    return lastPong().awaiting();
+  RemoteSigner.Status status() {
+    Optional<SignerSession> session = session();
+    SignerMessage.Pong pong = session.map(SignerSession::lastPong).orElse(SignerMessage.Pong.EMPTY);
+    return new RemoteSigner.Status(
+        session.isPresent(),
+        pong.recoveredMillis(),
+        pong.awaiting(),
+        problems(pong.etcd()),
+        singlePointsOfFailure(pong.etcd()));
   }
 
   /** A built-in signer is lost only with its machine, which the cluster's health reports. */
-  List<Rejection> problems() {
-    Optional<SignerMessage.EtcdReport> report = lastPong().etcd();
+  private List<Rejection> problems(Optional<SignerMessage.EtcdReport> report) {
     List<String> lost =
         report.stream()
             .flatMap(one -> one.signers().stream())
@@ -138,8 +137,7 @@ public final class SignerLink implements AutoCloseable {
     return problems;
   }
 
-  List<String> singlePointsOfFailure() {
-    Optional<SignerMessage.EtcdReport> report = lastPong().etcd();
+  private List<String> singlePointsOfFailure(Optional<SignerMessage.EtcdReport> report) {
     List<String> parts = new ArrayList<>();
     if (!isBuiltIn
         && session().isPresent()

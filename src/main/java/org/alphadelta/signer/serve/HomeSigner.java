@@ -169,23 +169,13 @@ public final class HomeSigner implements SignerChannels.Session, HomeStates, Aut
     }
 
     @Override
-    public boolean isConnected() {
-      return true;
+    public Status status() {
+      return new Status(true, recoveredMillis, List.of(), List.of(), List.of());
     }
 
     @Override
     public boolean isExclusive() {
       return true;
-    }
-
-    @Override
-    public long lastRecoveryTimeMillis() {
-      return recoveredMillis;
-    }
-
-    @Override
-    public List<String> describeRequestsAwaitingApproval() {
-      return List.of();
     }
 
     @Override

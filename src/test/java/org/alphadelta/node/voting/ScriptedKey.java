@@ -30,13 +30,8 @@ public record ScriptedKey(PublicKey publicKey, List<SignerMessage.StandingVote> 
   }
 
   @Override
-  public boolean isConnected() {
-    return true;
-  }
-
-  @Override
-  public List<String> describeRequestsAwaitingApproval() {
-    return List.of();
+  public Status status() {
+    return new Status(true, 0, List.of(), List.of(), List.of());
   }
 
   @Override

@@ -70,7 +70,7 @@ class SignerLinkTest {
 
   /** Connects as the only signer. */
   private SignerConnection hello(PublicKey... keys) throws IOException {
-    assertThat(Waiting.until(PATIENCE, () -> !remote.isConnected())).isTrue();
+    assertThat(Waiting.until(PATIENCE, () -> !remote.status().isConnected())).isTrue();
     return connect(keys);
   }
 
@@ -122,13 +122,13 @@ class SignerLinkTest {
   void asksASignerOfAnEarlierRevisionNothing() throws IOException {
     try (SignerConnection signer = connect(SignerMessage.REVISION - 1, validator.publicKey())) {
       assertThatThrownBy(signer::read).isInstanceOf(IOException.class);
-      assertThat(remote.isConnected()).isFalse();
+      assertThat(remote.status().isConnected()).isFalse();
     }
   }
 
   @Test
   void failsAtOnceWithoutASigner() {
-    assertThat(remote.isConnected()).isFalse();
+    assertThat(remote.status().isConnected()).isFalse();
     assertThatThrownBy(() -> remote.sign(MESSAGE)).isInstanceOf(SignerUnavailable.class);
   }
 
@@ -223,9 +223,7 @@ class SignerLinkTest {
     }
 
     void awaitChosen() {
-      assertThat(
-              Waiting.until(
-                  PATIENCE, () -> remote.describeRequestsAwaitingApproval().contains(name)))
+      assertThat(Waiting.until(PATIENCE, () -> remote.status().awaitingApproval().contains(name)))
           .isTrue();
     }
 
@@ -243,7 +241,7 @@ class SignerLinkTest {
       try (Player second = new Player("s2", true)) {
         first.pong = Optional.empty();
         second.awaitChosen();
-        assertThat(remote.problems()).map(Rejection::code).containsExactly("signer-lost");
+        assertThat(remote.status().problems()).map(Rejection::code).containsExactly("signer-lost");
         assertThatThrownBy(
                 () -> Waiting.until(Duration.ofSeconds(1), () -> request.poll().isPresent()))
             .isInstanceOf(SignerUnavailable.class);
@@ -274,8 +272,8 @@ class SignerLinkTest {
         shared.pong = Optional.of(shared.pong(true, List.of(away)));
         shared.awaitChosen();
       }
-      Waiting.until(PATIENCE, () -> !remote.describeRequestsAwaitingApproval().contains("s1"));
-      assertThat(remote.isConnected()).isFalse();
+      Waiting.until(PATIENCE, () -> !remote.status().awaitingApproval().contains("s1"));
+      assertThat(remote.status().isConnected()).isFalse();
     }
   }
 }
