@@ -1,5 +1,6 @@
 package org.alphadelta.app;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -40,15 +41,14 @@ import org.alphadelta.storage.disk.Disk;
  * A node's validator keys, and their signer. Only this class chooses among the kinds of signer.
  *
  * @param keys empty on an observer
- * @param builtIn the signer of the folder {@code signer/}, if the home has one
+ * @param failure completes with the reason to stop the node, if its built-in signer fails
  * @param releaseClaim outdates all copies of a signing state in files; may be repeated
  */
 record KeySource(
     Optional<ValidatorKeys> keys,
-    Optional<SignerLink> link,
-    Optional<RunningSigner> builtIn,
-    Optional<HomeSigner> inHome,
-    Runnable releaseClaim)
+    CompletableFuture<Stop> failure,
+    Runnable releaseClaim,
+    Closeable signer)
     implements AutoCloseable {
   private static final Duration RETRY = Duration.ofMillis(250);
   private static final String LOOPBACK = "127.0.0.1";
@@ -64,8 +64,7 @@ record KeySource(
     }
     return config.role() == NodeConfig.NodeRole.VALIDATOR
         ? openHomeSigner(config, disk)
-        : new KeySource(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), () -> {});
+        : new KeySource(Optional.empty(), new CompletableFuture<>(), () -> {}, () -> {});
   }
 
   private static KeySource openHomeSigner(NodeConfig config, Disk disk) throws KeyFileException {
@@ -77,11 +76,16 @@ record KeySource(
             known.isPresent() ? known.get() : HomeFiles.readValidatorId(config));
     HomeSigner signer = new HomeSigner(state);
     ValidatorKeys keys = HomeFiles.loadRotatableKeys(config, signer);
-    keys.markAllRemoteKeysKnown();
     LateFiles.requireSigningState(state);
     Runnable releaseClaim = state.claim().take(!state.isStopped());
     return new KeySource(
-        Optional.of(keys), Optional.empty(), Optional.empty(), Optional.of(signer), releaseClaim);
+        Optional.of(keys),
+        new CompletableFuture<>(),
+        releaseClaim,
+        () -> {
+          signer.close();
+          releaseClaim.run();
+        });
   }
 
   private static KeySource listenForSigners(NodeConfig config, KeyPair nodeKey)
@@ -100,7 +104,7 @@ record KeySource(
             /* isBuiltIn= */ false);
     link.listen(new InetSocketAddress(host, port));
     return new KeySource(
-        Optional.of(link.keys()), Optional.of(link), Optional.empty(), Optional.empty(), () -> {});
+        Optional.of(link.keys()), new CompletableFuture<>(), () -> {}, link::close);
   }
 
   /** The signer dials its node like a remote one, so that both kinds run the same code. */
@@ -118,10 +122,13 @@ record KeySource(
         List.of(new NodeDialer.Node(nodeKey.publicKey(), new ListenAddress(LOOPBACK, port))));
     return new KeySource(
         Optional.of(link.keys()),
-        Optional.of(link),
-        Optional.of(signer),
-        Optional.empty(),
-        signer::releaseClaim);
+        signer.failure().thenApply(cause -> Stop.of("built-in signer", cause)),
+        signer::releaseClaim,
+        () -> {
+          signer.releaseClaim();
+          link.close();
+          signer.close();
+        });
   }
 
   /** Fails as the start of a built-in signer would, but locks nothing and does not ask etcd. */
@@ -141,16 +148,8 @@ record KeySource(
     return home;
   }
 
-  /** Completes with the reason to stop the node, if its built-in signer fails. */
-  CompletableFuture<Stop> failure() {
-    return builtIn
-        .map(signer -> signer.failure().thenApply(cause -> Stop.of("built-in signer", cause)))
-        .orElseGet(CompletableFuture::new);
-  }
-
   /** Repeats a step of the start until the signer has signed what the step needs. */
   <T> T retryUntilSigned(Supplier<T> step) {
-    CompletableFuture<Stop> failure = failure();
     while (!failure.isDone()) {
       try {
         return step.get();
@@ -165,11 +164,6 @@ record KeySource(
 
   @Override
   public void close() throws IOException {
-    inHome.ifPresent(HomeSigner::close);
-    releaseClaim.run();
-    link.ifPresent(SignerLink::close);
-    if (builtIn.isPresent()) {
-      builtIn.get().close();
-    }
+    signer.close();
   }
 }

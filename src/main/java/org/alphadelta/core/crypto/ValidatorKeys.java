@@ -127,7 +127,7 @@ public final class ValidatorKeys {
    * rotation.
    */
   public boolean mayBeIncomplete() {
-    return keys.getLast() instanceof RemoteSigner && !isConfirmed;
+    return maySignElsewhere() && !isConfirmed;
   }
 
   /**

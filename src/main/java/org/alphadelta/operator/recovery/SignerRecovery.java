@@ -377,12 +377,10 @@ public final class SignerRecovery {
     confirmAndConvert(owner, warning);
   }
 
-  /** A signer's directory was converted when its state was opened. */
+  /** A signer's directory was converted when its state was opened, so nothing is due there. */
   private void confirmAndConvert(StateOwner owner, String warning) {
     confirmation.accept(
         owner.store().findRecoveryWarning().map(risk -> risk + " ").orElse("") + warning);
-    if (owner.nodeLock().isPresent()) {
-      HomeFiles.convert(owner.home(), context.shell());
-    }
+    HomeFiles.convert(owner.home(), context.shell());
   }
 }
