@@ -92,12 +92,8 @@ public final class ChangeVoter
   private record Attempted(Hash chain, Propose propose, Optional<CommandResult.Refused> refusal)
       implements Command {}
 
-  /** The signer has reported its votes after a typed one. {@code answer} tells the operator. */
-  private record Signed(List<SignerMessage.StandingVote> votes, Runnable answer)
-      implements Command {}
-
-  /** The signer has reported the decisions on the open changes. */
-  private record SignerAnswered(SignerMessage.Decisions decisions) implements Command {}
+  /** The signer has reported its votes. {@code then} runs in the actor, once they are journaled. */
+  private record Signed(List<SignerMessage.StandingVote> votes, Runnable then) implements Command {}
 
   /** The current Alpha chain, and the actor that takes its transactions. */
   private record Running(ChainHead head, ActorRef<ChainPair.Command> pair) {
@@ -169,9 +165,7 @@ public final class ChangeVoter
       case Observe observe -> onAlphaHead(journal, observe);
       case Propose propose -> proposeChange(journal, propose);
       case Vote vote -> castVote(withOwnDecisions(journal.state()), vote);
-      case SignerAnswered(SignerMessage.Decisions decided) ->
-          recordSignedVotes(journal, decided.votes(), () -> sendStandingVotes(decided));
-      case Signed signed -> recordSignedVotes(journal, signed.votes(), signed.answer());
+      case Signed signed -> recordSignedVotes(journal, signed.votes(), signed.then());
       case Attempted(Hash chain, Propose propose, Optional<CommandResult.Refused> refusal) -> {
         unanswered.remove(new Payload.ProposeChange(propose.change()));
         yield persist(
@@ -364,7 +358,7 @@ public final class ChangeVoter
             remote.poll(
                 alpha.head().chain(),
                 alpha.state().changes().openChanges().stream().map(ChangeProposal::id).toList(),
-                SignerAnswered::new));
+                decided -> new Signed(decided.votes(), () -> sendStandingVotes(decided))));
     List<Payload> due = new ArrayList<>();
     state.requests().stream()
         .filter(own -> own.chain().equals(alpha.chain()))
