@@ -1,6 +1,9 @@
 package org.alphadelta.core.crypto;
 
+import com.google.common.base.Throwables;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -8,11 +11,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.alphadelta.core.ProcessLocal;
 
 /**
- * The threads that help to verify signatures, one for each further core. The JDK's common pool
- * cannot serve, because libraries complete their futures there.
+ * The threads that help to verify signatures and to update state trees, one for each further core.
+ * The JDK's common pool cannot serve, because libraries complete their futures there.
  */
 public final class SpareCores {
   private static final int THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
@@ -32,6 +36,32 @@ public final class SpareCores {
   /** Runs a task in the background. The caller must limit the number of its waiting tasks. */
   public static void execute(Runnable task) {
     POOL.get().execute(task);
+  }
+
+  /**
+   * Runs the tasks on the calling thread and on the free cores, and returns their results in order.
+   * The caller gets the exception of the first task that fails.
+   */
+  public static <T> List<T> getAllInParallel(List<Supplier<T>> tasks) {
+    if (tasks.size() == 1) {
+      return List.of(tasks.getFirst().get());
+    }
+    List<FutureTask<T>> futures = tasks.stream().map(task -> new FutureTask<>(task::get)).toList();
+    boolean unused =
+        allMatchInParallel(
+            futures,
+            future -> {
+              future.run();
+              return future.state() == Future.State.SUCCESS;
+            });
+    return futures.stream().map(SpareCores::resultOf).toList();
+  }
+
+  private static <T> T resultOf(Future<T> done) {
+    if (done.state() == Future.State.FAILED) {
+      Throwables.throwIfUnchecked(done.exceptionNow());
+    }
+    return done.resultNow();
   }
 
   /**

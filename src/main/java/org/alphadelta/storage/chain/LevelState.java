@@ -10,10 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
+import org.alphadelta.core.crypto.SpareCores;
 import org.alphadelta.protocol.ledger.BlockStore;
 import org.alphadelta.protocol.ledger.proof.SplitProof;
 import org.alphadelta.protocol.ledger.state.ChainState;
@@ -120,6 +122,11 @@ public final class LevelState {
       public Descent descend(Stored node, Hash path, int depth) {
         Descent cached = cache.descend(mapping, node.number(), path, depth);
         return cached != null ? cached : readCachedPage(mapping, node, height).descend(path, depth);
+      }
+
+      @Override
+      public <T> List<T> getAll(List<Supplier<T>> tasks) {
+        return SpareCores.getAllInParallel(tasks);
       }
     };
   }

@@ -1,5 +1,7 @@
 package org.alphadelta.protocol.ledger.tree;
 
+import java.util.List;
+import java.util.function.Supplier;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.UnsafeState;
 import org.alphadelta.protocol.ledger.tree.StateNode.Stored;
@@ -24,5 +26,10 @@ public interface StateReader {
    */
   default Descent descend(Stored node, Hash path, int depth) {
     return new Descent(read(node), depth);
+  }
+
+  /** Returns the results of independent tasks on this tree. A store may run them in parallel. */
+  default <T> List<T> getAll(List<Supplier<T>> tasks) {
+    return tasks.stream().map(Supplier::get).toList();
   }
 }

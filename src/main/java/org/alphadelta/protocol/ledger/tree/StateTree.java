@@ -1,5 +1,6 @@
 package org.alphadelta.protocol.ledger.tree;
 
+import com.google.common.collect.Iterables;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
@@ -35,6 +37,9 @@ public final class StateTree {
             throw new UnsafeState("an in-memory tree cannot load the stored node " + stored);
           },
           List.of());
+
+  /** So many changes are worth waking another thread; see {@link StateReader#getAll}. */
+  private static final int CHANGES_PER_TASK = 128;
 
   private final StateNode root;
   private final StateReader reader;
@@ -136,16 +141,24 @@ public final class StateTree {
     if (values.isEmpty()) {
       return this;
     }
-    List<Placed> changes = new ArrayList<>();
-    values.forEach(
-        (key, value) -> {
-          Leaf leaf = Leaf.of(key, value);
-          changes.add(new Placed(leaf.path(), leaf));
-        });
+    List<Supplier<List<Placed>>> tasks = new ArrayList<>();
+    Iterables.partition(values.entrySet(), CHANGES_PER_TASK)
+        .forEach(part -> tasks.add(() -> hashLeaves(part)));
+    List<Placed> changes = new ArrayList<>(values.size());
+    reader.getAll(tasks).forEach(changes::addAll);
     changes.sort(Placed.ORDER);
     List<Long> gone = new ArrayList<>(replaced);
     StateNode after = with(root, 0, changes, gone);
     return after == root ? this : new StateTree(after, reader, List.copyOf(gone));
+  }
+
+  private static List<Placed> hashLeaves(List<Map.Entry<Bytes, Bytes>> entries) {
+    List<Placed> leaves = new ArrayList<>(entries.size());
+    for (Map.Entry<Bytes, Bytes> entry : entries) {
+      Leaf leaf = Leaf.of(entry.getKey(), entry.getValue());
+      leaves.add(new Placed(leaf.path(), leaf));
+    }
+    return leaves;
   }
 
   /**
@@ -167,8 +180,24 @@ public final class StateTree {
     StateNode node = read(at);
     if (node instanceof Branch branch) {
       int split = splitIndex(depth, changes);
-      StateNode zero = with(branch.zero(), depth + 1, slice(changes, 0, split), gone);
-      StateNode one = with(branch.one(), depth + 1, slice(changes, split, changes.size()), gone);
+      List<Placed> left = slice(changes, 0, split);
+      List<Placed> right = slice(changes, split, changes.size());
+      StateNode zero;
+      StateNode one;
+      if (Math.min(left.size(), right.size()) < CHANGES_PER_TASK) {
+        zero = with(branch.zero(), depth + 1, left, gone);
+        one = with(branch.one(), depth + 1, right, gone);
+      } else {
+        List<Long> goneRight = new ArrayList<>();
+        List<StateNode> both =
+            reader.getAll(
+                List.of(
+                    () -> with(branch.zero(), depth + 1, left, gone),
+                    () -> with(branch.one(), depth + 1, right, goneRight)));
+        zero = both.getFirst();
+        one = both.getLast();
+        gone.addAll(goneRight);
+      }
       if (zero == branch.zero() && one == branch.one()) {
         return at;
       }

@@ -11,11 +11,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.Sha256;
+import org.alphadelta.core.crypto.SpareCores;
 import org.junit.jupiter.api.Test;
 
 class StateTreeTest {
@@ -142,5 +144,41 @@ class StateTreeTest {
     StateTree after = tree.with(new TreeMap<>(Map.of(key(1), Bytes.utf8("other"))));
     assertThat(nodes.reads).as("of 4096 leaves, so about 12 levels").isLessThan(30);
     assertThat(after.replacedNodeIds()).hasSize(nodes.reads);
+  }
+
+  @Test
+  void aLargeUpdateGivesTheSameTreeAndGarbageOnSeveralThreads() {
+    Nodes nodes = new Nodes();
+    StateTree serial = nodes.keep(StateTree.EMPTY.with(entries(0, 3000)));
+    List<Integer> taskCounts = Collections.synchronizedList(new ArrayList<>());
+    StateTree parallel =
+        StateTree.ofStored(
+            serial.root(),
+            new StateReader() {
+              @Override
+              public StateNode read(StateNode.Stored node) {
+                return nodes.kept.get(node.number());
+              }
+
+              @Override
+              public <T> List<T> getAll(List<Supplier<T>> tasks) {
+                taskCounts.add(tasks.size());
+                return SpareCores.getAllInParallel(tasks);
+              }
+            });
+    SortedMap<Bytes, Bytes> changes = entries(2000, 4000);
+    changes.replaceAll((key, value) -> key);
+    SortedMap<Bytes, Bytes> all = entries(0, 3000);
+    all.putAll(changes);
+
+    StateTree after = parallel.with(changes);
+
+    assertThat(taskCounts).hasSizeGreaterThan(4);
+    assertThat(after.root().hash()).isEqualTo(StateTree.EMPTY.with(all).root().hash());
+    assertThat(after.replacedNodeIds()).isEqualTo(serial.with(changes).replacedNodeIds());
+    nodes.keep(after);
+    Nodes fresh = new Nodes();
+    fresh.keep(StateTree.EMPTY.with(all));
+    assertThat(nodes.kept).as("no node too many").hasSameSizeAs(fresh.kept);
   }
 }
