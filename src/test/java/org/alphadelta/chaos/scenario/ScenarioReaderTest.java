@@ -173,6 +173,8 @@ class ScenarioReaderTest {
           """
           governors = 7                                                 | network.governors
           network.governors = 101                                       | 100
+          network.settings = ["adn.role=observer"]                      | adn.role
+          network.settings = ["adn.keys.node-key-file=node.key"]        | keys
           network.governors = []                                        | network.governors
           network.governors = [v1, "../x"]                              | ../x
           network.governors = [v1, v1]                                  | v1

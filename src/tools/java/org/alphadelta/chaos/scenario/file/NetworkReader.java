@@ -22,6 +22,10 @@ import org.alphadelta.protocol.wire.Endpoint;
 
 /** Reads the parts of a scenario that introduce nodes and chains. */
 final class NetworkReader {
+  /** One value for all nodes would break the network, and look like a fault of adn. */
+  private static final Pattern SETTINGS_OF_THE_RUN =
+      Pattern.compile("\\s*adn\\.(role|keys|rest\\.tls)\\b");
+
   static final List<String> NETWORK_KEYS =
       List.of(
           "governors",
@@ -132,13 +136,13 @@ final class NetworkReader {
             parameters,
             parseSentries(field.get("sentries"), network),
             parseReleases(field.get("releases")));
-    deployment.settings().stream()
-        .filter(setting -> !setting.contains("="))
-        .forEach(
-            setting ->
-                field
-                    .get("settings")
-                    .reportProblem("Write the setting '" + setting + "' as KEY=VALUE."));
+    for (String setting : deployment.settings()) {
+      if (!setting.contains("=")) {
+        field.get("settings").reportProblem("Write the setting '" + setting + "' as KEY=VALUE.");
+      } else if (SETTINGS_OF_THE_RUN.matcher(setting).lookingAt()) {
+        field.get("settings").reportProblem("Remove the setting '" + setting + "', because the run gives each node its role and keys, and uses plain HTTP.");
+      }
+    }
     network.signers().redundant().stream()
         .filter(node -> !network.clustered().contains(node))
         .forEach(
