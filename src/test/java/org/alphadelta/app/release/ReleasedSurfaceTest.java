@@ -30,7 +30,7 @@ class ReleasedSurfaceTest {
   private static final SurfaceEntry OPTION = new SurfaceEntry("option", "adn init", "--home");
 
   @Test
-  @Tag("slow")
+  @Tag("campaign")
   void theChangelogNamesWhatHasVanishedSinceTheLastRelease() throws Exception {
     Set<SurfaceEntry> present = PublicSurface.list(CHECKOUT);
     List<String> lines = Files.readAllLines(RECORDED);

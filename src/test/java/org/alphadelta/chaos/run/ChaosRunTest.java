@@ -145,6 +145,7 @@ class ChaosRunTest {
   }
 
   @Test
+  @Tag("campaign")
   void aSimulationChecksAPropertyThatIsNotPublic() {
     Result result = ChaosRun.text(TINY).checking(NoBlocks::new).assertVerdict(Verdict.INVALID);
 
@@ -154,6 +155,7 @@ class ChaosRunTest {
   }
 
   @Test
+  @Tag("full")
   void aSimulationChecksAPropertyWhoseBaseClassIsInAnotherJar(@TempDir Path directory)
       throws Exception {
     Path base =
@@ -180,6 +182,7 @@ class ChaosRunTest {
   }
 
   @Test
+  @Tag("campaign")
   void aSimulationThatOnlyItsOwnInstanceOfAPropertyStopsSaysSo(@TempDir Path directory) {
     ChaosRun run = ChaosRun.text(TINY).checking(() -> new Blocks(true));
 
@@ -189,6 +192,7 @@ class ChaosRunTest {
   }
 
   @Test
+  @Tag("full")
   void aSimulationSaysSoEvenIfItsInstanceHasAnotherName(@TempDir Path directory) {
     ChaosRun run = ChaosRun.text(TINY).checking(() -> new AtMost(1_000));
 

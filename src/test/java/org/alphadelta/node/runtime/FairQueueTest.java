@@ -1,4 +1,5 @@
 package org.alphadelta.node.runtime;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -190,6 +191,7 @@ class FairQueueTest {
   }
 
   @ParameterizedTest
+  @Tag("campaign")
   @CsvSource({"true, 1", "true, 100", "false, 1", "false, 100"})
   void aNewAddressForEachRequestBreaksNoLimitAndStarvesNobody(boolean isNewSubnet, long millis) {
     for (int i = 0; i < 8; i++) {

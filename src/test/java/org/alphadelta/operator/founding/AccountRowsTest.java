@@ -1,4 +1,5 @@
 package org.alphadelta.operator.founding;
+import org.junit.jupiter.api.Tag;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
@@ -126,6 +127,7 @@ class AccountRowsTest {
   }
 
   @ParameterizedTest
+  @Tag("campaign")
   @CsvSource({"0, 65536", "10, 16 MiB"})
   void aLargeFileWithoutAccountsIsRefusedEarly(byte filler, String limit) {
     byte[] content = new byte[17 << 20];

@@ -242,6 +242,7 @@ class ConversionTest {
   }
 
   @Test
+  @Tag("campaign")
   void goesOnAfterAPowerCutAtAnyWrite(@TempDir Path original) throws IOException {
     List<Object> answers = writeOldHome(Origin.PRUNED);
     Directories.copy(directory, original);

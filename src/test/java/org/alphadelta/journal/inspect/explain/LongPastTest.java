@@ -1,4 +1,5 @@
 package org.alphadelta.journal.inspect.explain;
+import org.junit.jupiter.api.Tag;
 
 import static org.alphadelta.journal.inspect.explain.BadNight.millis;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -351,6 +352,7 @@ class LongPastTest {
   }
 
   @ParameterizedTest
+  @Tag("campaign")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void tellsADrawnHistoryFromAnyTime(long seed) {
     Random random = new Random(seed);
