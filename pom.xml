@@ -86,7 +86,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <guava.version>33.8.0-jre</guava.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <commons-io.version>2.22.0</commons-io.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <commonmark.version>0.33.0</commonmark.version>
