@@ -175,6 +175,11 @@ final class StartCommand extends AdnCommand {
     SigningHold.of(new HomeLayout(home.path())).requireRestoreFinished();
     LateFiles.requireHome(new HomeLayout(home.path()));
     HomeLayout layout = home.requireHome();
+    if (!archive && layout.findHomeOfArchive().isPresent()) {
+      throw OperatorError.usage(
+          layout
+              + " is an archive, which needs no keys. Start its node, which also runs it, or add --archive.");
+    }
     if (check) {
       return checkStart(layout);
     }

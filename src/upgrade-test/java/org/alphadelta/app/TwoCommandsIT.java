@@ -197,6 +197,8 @@ class TwoCommandsIT {
     assertThat(completed.err()).doesNotContain("Yes");
     Adn.Outcome repeated = type(node, "proposal vote %s yes", id);
     assertThat(repeated.exitCode()).as(repeated.err()).isZero();
+    Adn.Outcome nothingOpen = type(node, "upgrade preflight");
+    assertThat(nothingOpen.exitCode()).as(nothingOpen.out()).isEqualTo(ExitCode.PREFLIGHT_NOT_YET);
 
     proposeSoon(node);
     Adn.Outcome watched = type(node, "upgrade status --watch");

@@ -291,7 +291,7 @@ public final class InitCommand extends AdnCommand {
       printNote(
           "note: this home has no pin file yet. To join a network, copy its pin file to "
               + created.pins()
-              + ". To found one, run 'adn validator apply --founding' next.");
+              + ". To found one, run 'adn validator apply --founding FOUNDING_FILE --name NAME --out FILE' next.");
     }
   }
 

@@ -101,7 +101,7 @@ final class ValidatorApply extends AdnCommand {
         application);
     printNote(
         founding.isPresent()
-            ? "Send it to the other founders. When you have theirs, run 'adn genesis found'."
+            ? "Send it to the other founders. When you have theirs, run 'adn genesis found FOUNDING_FILE APPLICATION... --out DIR'."
             : "Send it to a governor, who runs 'adn proposal add-validator FILE'. Keep this node running.");
     return ExitCode.DONE;
   }

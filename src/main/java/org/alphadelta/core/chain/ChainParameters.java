@@ -1,5 +1,7 @@
 package org.alphadelta.core.chain;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.alphadelta.core.Credits;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -58,25 +60,23 @@ public record ChainParameters(
           .with(12, fieldWithDefault(MAX_BLOCK_BYTES));
 
   public ChainParameters {
-    if (blockIntervalMillis < 1
-        || votingPeriod < 1
-        || freeze < 1
-        || notice < freeze
-        || horizon < votingPeriod
-        || horizon - votingPeriod < notice) {
-      throw new IllegalArgumentException(
-          "block interval, voting period and freeze must be at least 1, with notice >= "
-              + "freeze and horizon >= voting period + notice; found interval "
-              + blockIntervalMillis
-              + ", voting "
-              + votingPeriod
-              + ", notice "
-              + notice
-              + ", freeze "
-              + freeze
-              + ", horizon "
-              + horizon);
-    }
+    checkArgument(
+        blockIntervalMillis >= 1 && votingPeriod >= 1 && freeze >= 1,
+        "the block interval, voting period and freeze must be at least 1, found %s ms, %s blocks and %s blocks",
+        blockIntervalMillis,
+        votingPeriod,
+        freeze);
+    checkArgument(
+        notice >= freeze,
+        "the notice of %s blocks must not be shorter than the freeze of %s blocks; lower the freeze too",
+        notice,
+        freeze);
+    checkArgument(
+        horizon >= votingPeriod && horizon - votingPeriod >= notice,
+        "the horizon of %s blocks must hold the voting period of %s blocks and the notice of %s blocks",
+        horizon,
+        votingPeriod,
+        notice);
     if (minBlockIntervalMillis < 0 || minBlockIntervalMillis > blockIntervalMillis) {
       throw new IllegalArgumentException(
           "the minimum block interval must be from 0 to the block interval of "

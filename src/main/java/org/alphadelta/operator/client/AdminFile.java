@@ -135,6 +135,13 @@ public record AdminFile(
 
   /** Returns the error for a home without a node that answers commands. */
   public static OperatorError notRunningError(HomeLayout home) {
+    if (home.findHomeOfArchive().isPresent()) {
+      return new OperatorError(
+          ExitCode.UNREACHABLE,
+          "node unreachable: no archive is running in "
+              + home
+              + ". It starts with its mainnet node, whose log says why it has not. See docs/tasks/handover.md#the-archive.");
+    }
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(

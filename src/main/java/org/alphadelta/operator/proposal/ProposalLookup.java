@@ -166,7 +166,7 @@ public record ProposalLookup(NodeHttpClient node) {
             done ->
                 OperatorError.cannotTell(
                     lenientFormat(
-                        "Proposal %s was %s. This node does not store the old chain with its votes. Ask an archive node.",
+                        "Proposal %s was %s. This node does not store the old chain with its votes. Ask a node that does with --node. On mainnet, that is the archive, by default at http://127.0.0.1:4181.",
                         id.brief(), describeActivation(done))))
         .orElseGet(() -> unknownProposalError(id));
   }

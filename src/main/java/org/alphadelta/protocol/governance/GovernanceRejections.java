@@ -186,7 +186,7 @@ public final class GovernanceRejections {
     return Rejection.of(
         OPEN_PROPOSAL,
         lenientFormat(
-            "Proposer %s already has the open proposal %s. Withdraw it or wait until it closes.",
+            "Proposer %s already has the open proposal %s. It can withdraw that until voting ends, and another validator can propose at any time.",
             proposer, open));
   }
 

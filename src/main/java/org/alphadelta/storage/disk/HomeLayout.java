@@ -328,6 +328,14 @@ public record HomeLayout(Path root) {
     return new HomeLayout(root.resolve("archive"));
   }
 
+  /** Returns the home whose {@link #archive} this is, if any. */
+  public Optional<HomeLayout> findHomeOfArchive() {
+    return Optional.ofNullable(root.toAbsolutePath().normalize().getParent())
+        .filter(parent -> root.toAbsolutePath().normalize().endsWith("archive"))
+        .map(HomeLayout::new)
+        .filter(HomeLayout::exists);
+  }
+
   @Override
   public String toString() {
     return root.toString();

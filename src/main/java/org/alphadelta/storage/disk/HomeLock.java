@@ -96,7 +96,7 @@ public final class HomeLock implements AutoCloseable {
       return home
           + " is locked by "
           + (pid.isPresent() ? "process " + pid.getAsLong() : "an unknown process")
-          + "; stop that process first";
+          + ", so its node may be running already. To work in the home, stop that process first";
     }
   }
 

@@ -189,6 +189,11 @@ public class MainnetHandoverIT {
                     BuildInfo.Kind.MAINNET, "start", "--archive", "--home", archive.toString())
                 .exitCode())
         .isEqualTo(WRONG_BUILD);
+    Adn.Outcome asNode = upgrades("start", "--home", archive.toString());
+    assertThat(asNode.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(asNode.err()).contains("--archive").doesNotContain("validator.key");
+    assertThat(upgrades("proposal", "list", "--home", archive.toString()).err())
+        .contains("no archive is running");
     try (Adn.RunningNode node = testnet(archive, "archive", "--archive")) {
       asked.until(node, "/testnet/alpha/block/" + activation, a -> a.status() == 200);
       assertThat(asked.get(node, "/v1/proposals/" + proposal).status()).isEqualTo(200);

@@ -119,13 +119,13 @@ class NodeChecksTest {
   @Test
   void reportsBothCommitteesAndWhetherTheProposalCanPass() {
     NodeChecks checks = new NodeChecks(client(), InstantSource.system());
-    assertThat(checks.checkCommitteeSplit(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
+    assertThat(checks.checkCommitteeSplit(PROPOSAL, Answer.FAILS).answer()).isEqualTo(Answer.FAILS);
     tally(true);
-    assertThat(checks.checkCommitteeSplit(PROPOSAL).answer()).isEqualTo(Answer.OK);
-    assertThat(checks.checkCommitteeSplit(PROPOSAL).detail())
+    assertThat(checks.checkCommitteeSplit(PROPOSAL, Answer.FAILS).answer()).isEqualTo(Answer.OK);
+    assertThat(checks.checkCommitteeSplit(PROPOSAL, Answer.FAILS).detail())
         .contains("keeps 1 validators (faults tolerated: none)", "has 5 (faults tolerated: 1)");
     tally(false);
-    assertThat(checks.checkCommitteeSplit(PROPOSAL).answer()).isEqualTo(Answer.FAILS);
+    assertThat(checks.checkCommitteeSplit(PROPOSAL, Answer.FAILS).answer()).isEqualTo(Answer.FAILS);
   }
 
   private void tally(boolean open) {

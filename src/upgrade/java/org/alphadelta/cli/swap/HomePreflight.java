@@ -128,8 +128,8 @@ public final class HomePreflight {
    * Checks that the proposal can still pass, if the node runs. A vote leaves this out, because it
    * is no fault of the machine, and the node gives the reason if the vote comes too late.
    */
-  Optional<Check> checkSplit(Proposal proposal) {
-    return running.map(node -> node.checkCommitteeSplit(proposal.id()));
+  Optional<Check> checkSplit(Proposal proposal, Answer forOtherChains) {
+    return running.map(node -> node.checkCommitteeSplit(proposal.id(), forOtherChains));
   }
 
   /** The pin file of another proposal fits the home only until this one takes effect. */

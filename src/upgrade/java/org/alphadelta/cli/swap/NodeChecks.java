@@ -163,13 +163,15 @@ final class NodeChecks {
    * the current votes, and how many faults each could tolerate. The check fails if the proposal can
    * no longer be approved.
    */
-  Check checkCommitteeSplit(Hash proposal) {
+  Check checkCommitteeSplit(Hash proposal, Answer forOtherChains) {
     return fetchTally(proposal)
         .map(NodeChecks::checkCommitteeSplit)
         .orElseGet(
             () ->
                 new Check(
-                    "split", Answer.FAILS, "the node's current chain does not have this proposal"));
+                    "split",
+                    forOtherChains,
+                    "the node's current chain does not have this proposal"));
   }
 
   private static Check checkCommitteeSplit(TallyJson tally) {

@@ -69,9 +69,9 @@ final class PreflightCommand extends AdnCommand {
               Answer.NOT_YET,
               "this node's journal has no proposal" + id.map(i -> " with id " + i).orElse("")));
     } else {
-      checks.addAll(
-          preflight.checkProposal(proposal.get(), id.isPresent() ? Answer.FAILS : Answer.NOT_YET));
-      preflight.checkSplit(proposal.get()).ifPresent(checks::add);
+      Answer forOtherChains = id.isPresent() ? Answer.FAILS : Answer.NOT_YET;
+      checks.addAll(preflight.checkProposal(proposal.get(), forOtherChains));
+      preflight.checkSplit(proposal.get(), forOtherChains).ifPresent(checks::add);
     }
     return printResult(
         proposal.map(Proposal::id).or(() -> id.flatMap(HashPrefix::asFullHash)),

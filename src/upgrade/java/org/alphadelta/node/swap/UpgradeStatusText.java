@@ -49,7 +49,9 @@ public final class UpgradeStatusText {
                   ? "; the old chains are closed."
                   : "; the old Delta is still closing.");
       case HANDED_OVER ->
-          "Handed over: start the " + upgrade.target().network() + " build on this home.";
+          lenientFormat(
+              "Handed over to the %s build, which takes over by itself unless ADN_BUILD is set. 'adn status' may say 'stopped' or 'starting' for a minute.",
+              upgrade.target().network());
     };
   }
 }

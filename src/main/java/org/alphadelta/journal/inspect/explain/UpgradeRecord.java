@@ -307,10 +307,13 @@ public final class UpgradeRecord {
                         end ->
                             new Story.Sentence(
                                 lenientFormat(
-                                    "It %sfinished %s after the activation block.",
+                                    "It %s%s %s after the activation block.",
                                     ((ChainSwapEvent.Activated) start.event()).chosen()
                                         ? "followed on its operator's command, and "
                                         : "",
+                                    end.event() instanceof ChainSwapEvent.HandedOver
+                                        ? "handed over"
+                                        : "finished",
                                     Durations.format(end.millis() - start.millis())),
                                 List.of(start.id(), end.id()))));
   }

@@ -1,5 +1,4 @@
 package org.alphadelta.journal.inspect.explain;
-import org.junit.jupiter.api.Tag;
 
 import static org.alphadelta.journal.inspect.explain.BadNight.millis;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +24,7 @@ import org.alphadelta.journal.inspect.read.RecordSource;
 import org.alphadelta.journal.inspect.read.SkippedPast;
 import org.alphadelta.journal.inspect.read.StoppedJournal;
 import org.alphadelta.journal.inspect.read.Timeline;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

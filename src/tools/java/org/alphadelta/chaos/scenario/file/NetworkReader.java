@@ -140,7 +140,12 @@ final class NetworkReader {
       if (!setting.contains("=")) {
         field.get("settings").reportProblem("Write the setting '" + setting + "' as KEY=VALUE.");
       } else if (SETTINGS_OF_THE_RUN.matcher(setting).lookingAt()) {
-        field.get("settings").reportProblem("Remove the setting '" + setting + "', because the run gives each node its role and keys, and uses plain HTTP.");
+        field
+            .get("settings")
+            .reportProblem(
+                "Remove the setting '"
+                    + setting
+                    + "', because the run gives each node its role and keys, and uses plain HTTP.");
       }
     }
     network.signers().redundant().stream()
