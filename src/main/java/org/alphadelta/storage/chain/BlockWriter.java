@@ -24,7 +24,17 @@ import org.iq80.leveldb.WriteBatch;
  * Writes blocks to the segments, and adds what commits them to a LevelDB batch. Call it inside
  * {@code CheckedRecords.commit}, which refuses all writes after a failure.
  */
-record BlockWriter(BlockReader stored, Retention retention) {
+final class BlockWriter {
+  private final BlockReader stored;
+  private final Retention retention;
+
+  /** The time of the last old block that was read. Later questions are about it or a newer one. */
+  private long oldBlockMillis = Long.MIN_VALUE;
+
+  BlockWriter(BlockReader stored, Retention retention) {
+    this.stored = stored;
+    this.retention = retention;
+  }
 
   /**
    * Adds the next blocks, which are durable when the batch is. {@linkplain
@@ -93,12 +103,17 @@ record BlockWriter(BlockReader stored, Retention retention) {
    */
   private boolean isPrunedOrNoNewerThan(long height, long millis) {
     try {
-      return height <= stored.readNumber(BlockKeys.PRUNED)
-          || Header.CODEC
-                  .decode(stored.segments().read(height, false).header())
-                  .orThrow()
-                  .timeMillis()
-              <= millis;
+      if (height <= stored.readNumber(BlockKeys.PRUNED)) {
+        return true;
+      }
+      if (oldBlockMillis <= millis) {
+        oldBlockMillis =
+            Header.CODEC
+                .decode(stored.segments().read(height, false).header())
+                .orThrow()
+                .timeMillis();
+      }
+      return oldBlockMillis <= millis;
     } catch (StoreDamage damage) {
       return true;
     } catch (DiskFailure mayPass) {

@@ -1,6 +1,5 @@
 package org.alphadelta.protocol.consensus.message;
 
-import java.util.Comparator;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Field;
 
@@ -25,11 +24,6 @@ public record Position(
   /** Like {@link #SIGNING_DISABLED}, for a node's file while a remote signer owns the state. */
   public static final Position AT_SIGNER = new Position(Long.MAX_VALUE, 0, SigningStep.NONE);
 
-  private static final Comparator<Position> ORDER =
-      Comparator.comparingLong(Position::height)
-          .thenComparingInt(Position::round)
-          .thenComparing(Position::step);
-
   public Position {
     if (height < 0 || round < 0) {
       throw new IllegalArgumentException(
@@ -42,7 +36,10 @@ public record Position(
 
   @Override
   public int compareTo(Position other) {
-    return ORDER.compare(this, other);
+    if (height != other.height) {
+      return Long.compare(height, other.height);
+    }
+    return round != other.round ? Integer.compare(round, other.round) : step.compareTo(other.step);
   }
 
   /** Returns height, round and step for display, such as "12/0/prevote". */
