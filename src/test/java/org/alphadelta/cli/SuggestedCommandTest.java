@@ -41,7 +41,7 @@ class SuggestedCommandTest {
 
     new Cli().type("config --home %s", home).isRefused(ExitCode.USAGE, "adn init" + option);
     assertThat(new Cli().type("init --network devnet --home %s", home).toString())
-        .contains("adn validator apply --founding" + option);
+        .contains("adn validator apply --founding FOUNDING_FILE --name NAME --out FILE" + option);
     Files.createDirectories(new HomeLayout(home).genesisCache());
     assertThat(new Cli().type("status --home %s", home).out()).contains("adn start" + option);
   }

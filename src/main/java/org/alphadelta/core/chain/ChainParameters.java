@@ -1,7 +1,6 @@
 package org.alphadelta.core.chain;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
+import java.util.Locale;
 import org.alphadelta.core.Credits;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -60,23 +59,32 @@ public record ChainParameters(
           .with(12, fieldWithDefault(MAX_BLOCK_BYTES));
 
   public ChainParameters {
-    checkArgument(
-        blockIntervalMillis >= 1 && votingPeriod >= 1 && freeze >= 1,
-        "the block interval, voting period and freeze must be at least 1, found %s ms, %s blocks and %s blocks",
-        blockIntervalMillis,
-        votingPeriod,
-        freeze);
-    checkArgument(
-        notice >= freeze,
-        "the notice of %s blocks must not be shorter than the freeze of %s blocks; lower the freeze too",
-        notice,
-        freeze);
-    checkArgument(
-        horizon >= votingPeriod && horizon - votingPeriod >= notice,
-        "the horizon of %s blocks must hold the voting period of %s blocks and the notice of %s blocks",
-        horizon,
-        votingPeriod,
-        notice);
+    if (blockIntervalMillis < 1 || votingPeriod < 1 || freeze < 1) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "the block interval, voting period and freeze must be at least 1, found %s ms, %s blocks and %s blocks",
+              blockIntervalMillis,
+              votingPeriod,
+              freeze));
+    }
+    if (notice < freeze) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "the notice of %s blocks must not be shorter than the freeze of %s blocks; lower the freeze too",
+              notice,
+              freeze));
+    }
+    if (horizon < votingPeriod || horizon - votingPeriod < notice) {
+      throw new IllegalArgumentException(
+          String.format(
+              Locale.ROOT,
+              "the horizon of %s blocks must hold the voting period of %s blocks and the notice of %s blocks",
+              horizon,
+              votingPeriod,
+              notice));
+    }
     if (minBlockIntervalMillis < 0 || minBlockIntervalMillis > blockIntervalMillis) {
       throw new IllegalArgumentException(
           "the minimum block interval must be from 0 to the block interval of "
