@@ -33,6 +33,7 @@ import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.NameLookup;
 import org.alphadelta.operator.client.AdminFile;
 import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.RunningHandover;
 import org.alphadelta.operator.client.Watch;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.FileDisk;
@@ -121,7 +122,9 @@ public final class StatusCommand extends AdnCommand {
     Optional<HomeLock.InUse> use = HomeLock.findHolder(home);
     Optional<GenesisPairId> pair = new ChainPointer(new FileDisk(), home).read();
     NetworkId network = pair.map(GenesisPairId::network).orElse(config.network());
-    String phase = use.isPresent() ? "starting or offline work" : "stopped";
+    boolean isHandingOver = RunningHandover.isUnderWay(home);
+    String otherwise = use.isPresent() ? "starting or offline work" : "stopped";
+    String phase = isHandingOver ? "handing over to mainnet" : otherwise;
     List<ConditionJson> conditions = detectLowDiskSpace(home, config, network);
     record Report(NetworkId network, String phase, List<ConditionJson> conditions) {}
     Table table =
@@ -132,7 +135,7 @@ public final class StatusCommand extends AdnCommand {
             .row(
                 "chains",
                 pair.map(GenesisPairId::toString).orElseGet(() -> describeMissingChains(home)));
-    if (use.isEmpty() && !context().canRun(network)) {
+    if (use.isEmpty() && !isHandingOver && !context().canRun(network)) {
       table.row(
           "next",
           lenientFormat(

@@ -202,7 +202,7 @@ final class ProposalShow extends AdnCommand {
 
   /** Prints the count whenever it changes, until the proposal is decided. */
   private void watchVotes(ProposalLookup proposals, Hash proposal)
-      throws IOException, InterruptedException {
+      throws IOException, ConfigException, InterruptedException {
     AtomicBoolean isStored = new AtomicBoolean();
     Watch.pollAndPrintChanges(
         tally -> tally.filter(json -> json.status() == ProposalStatus.OPEN).isEmpty(),

@@ -142,6 +142,13 @@ public record AdminFile(
               + home
               + ". It starts with its mainnet node, whose log says why it has not. See docs/tasks/handover.md#the-archive.");
     }
+    if (RunningHandover.isUnderWay(home)) {
+      return new OperatorError(
+          ExitCode.UNREACHABLE,
+          "node unreachable: the node in "
+              + home
+              + " is handing over to the mainnet build. Try again in a minute.");
+    }
     return new OperatorError(
         ExitCode.UNREACHABLE,
         lenientFormat(

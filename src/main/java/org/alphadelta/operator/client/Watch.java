@@ -7,16 +7,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.node.config.ConfigException;
 
 /** Polls a node for the commands that have {@code --watch}. */
 public final class Watch {
   private static final int MAX_FAILURES = 60;
-  private static final Duration INTERVAL = Duration.ofSeconds(1);
+  public static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** The request that a command sends to the node on each poll. */
   @FunctionalInterface
   public interface Request<T> {
-    T send() throws IOException;
+    T send() throws IOException, ConfigException, InterruptedException;
   }
 
   private Watch() {}
@@ -27,7 +28,7 @@ public final class Watch {
    */
   public static <T> T pollAndPrintChanges(
       Predicate<T> last, Request<T> request, Function<T, List<?>> watched, Consumer<T> print)
-      throws IOException, InterruptedException {
+      throws IOException, ConfigException, InterruptedException {
     List<?> shown = List.of();
     T json = request.send();
     while (true) {
@@ -46,7 +47,7 @@ public final class Watch {
 
   /** Outlasts the moment in which an upgrade has closed the old chains and not opened the new. */
   private static <T> T retryWhileNotReady(Request<T> request)
-      throws IOException, InterruptedException {
+      throws IOException, ConfigException, InterruptedException {
     for (int failures = 0; ; failures++) {
       try {
         return request.send();

@@ -205,6 +205,23 @@ public final class HomeLock implements AutoCloseable {
     return probe(home, OptionalInt.empty());
   }
 
+  /** Returns whether another process with the id of the last holder runs. */
+  public static boolean isLastHolderAlive(HomeLayout home) {
+    Lock probing = PROBING.get();
+    probing.lock();
+    try {
+      Path file = realPath(home.root(), home.lockFile());
+      return !HELD.get().containsKey(file)
+          && readPid(file).stream()
+              .anyMatch(
+                  pid -> pid != ProcessHandle.current().pid() && ProcessHandle.of(pid).isPresent());
+    } catch (IOException e) {
+      throw new DiskFailure("read", home.lockFile(), e);
+    } finally {
+      probing.unlock();
+    }
+  }
+
   /** Shows that the holder, which is this process, listens on a port until it exits. */
   public static void announcePort(HomeLayout home, int port) {
     try {

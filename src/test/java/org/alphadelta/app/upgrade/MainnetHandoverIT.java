@@ -10,7 +10,9 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.alphadelta.NotInMainnetBuild;
@@ -231,6 +234,33 @@ public class MainnetHandoverIT {
     try (Adn.RunningNode node = mainnet(home, "no-tmp", "-Djava.io.tmpdir=/proc")) {
       SoleValidator.of(home).until(node, "/mainnet/alpha/height/latest", a -> a.status() == 200);
       assertThat(node.log()).doesNotContain("storage.java-engine");
+    }
+  }
+
+  /** The lock file names a living process, as it does while a node changes its program. */
+  @Test
+  void aWatchWaitsUntilTheMainnetBuildRuns() throws Exception {
+    HomeLayout home = new HomeLayout(copy("watched"));
+    String[] watch = {"upgrade", "status", "--watch", "--home", home.root().toString()};
+    String[] status = {"status", "--home", home.root().toString()};
+    assertThat(upgrades(status).out()).contains("stopped");
+    assertThat(upgrades(watch).out()).contains("Handed over");
+
+    Process between = new ProcessBuilder("sleep", "300").start();
+    try {
+      Files.writeString(home.lockFile(), between.pid() + "\n");
+      Files.setLastModifiedTime(home.currentPairFile(), FileTime.from(Instant.now()));
+      var watched = CompletableFuture.supplyAsync(() -> upgrades(watch));
+      assertThat(upgrades(status).out()).contains("handing over").doesNotContain("adn start");
+      assertThat(upgrades("proposal", "list", "--home", home.root().toString()).err())
+          .doesNotContain("adn start");
+
+      try (Adn.RunningNode node = mainnet(home.root(), "watched")) {
+        assertThat(watched.get().exitCode()).as(watched.get().err()).isZero();
+        assertThat(watched.get().out()).contains("has taken over");
+      }
+    } finally {
+      between.destroy();
     }
   }
 

@@ -32,6 +32,7 @@ import org.alphadelta.node.api.json.NodeApi.StatusJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradeJson;
 import org.alphadelta.node.api.json.NodeApi.UpgradesJson;
 import org.alphadelta.node.config.ConfigException;
+import org.alphadelta.node.home.MainnetHandover;
 import org.alphadelta.node.runtime.UpgradeStep;
 import org.alphadelta.node.swap.ChainSwap;
 import org.alphadelta.node.swap.ChainSwapState;
@@ -39,12 +40,15 @@ import org.alphadelta.node.swap.Upgrade;
 import org.alphadelta.node.swap.UpgradeStatusText;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.operator.client.RunningHandover;
 import org.alphadelta.operator.client.Watch;
 import org.alphadelta.operator.forensics.Journal;
 import org.alphadelta.operator.proposal.ProposalLookup;
 import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.governor.RatifierEvent;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,84 +64,148 @@ import picocli.CommandLine.Option;
       "  adn upgrade status --node http://127.0.0.1:4180 -o json"
     })
 final class UpgradeStatusCommand extends AdnCommand {
+  private static final int MAX_POLLS_IN_HANDOVER = 120;
 
   @Mixin private final NodeOption where = new NodeOption();
 
   @Option(names = "--watch", description = "Print each step until the upgrade is done.")
   private boolean watches;
 
+  private Optional<HomeLayout> home = Optional.empty();
+
+  /** Empty while the home's node is stopped. */
+  private Optional<NodeHttpClient> node = Optional.empty();
+
+  private boolean expectsHandover;
+
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
-    Optional<HomeLayout> home = where.home().map(HomeFiles::requireHome);
-    Optional<NodeHttpClient> node =
+    home = where.home().map(HomeFiles::requireHome);
+    if (watches) {
+      watch();
+    } else {
+      printOnce();
+    }
+    return ExitCode.DONE;
+  }
+
+  private void connect() throws IOException, ConfigException {
+    node =
         home.isPresent()
             ? NodeOption.findRunningNode(home.get(), context())
             : Optional.of(where.publicClient(context()));
-    Optional<Journal> stopped =
-        node.isEmpty()
-            ? Optional.of(Journal.ofHome(home.get().root(), context()))
-            : Optional.empty();
+  }
+
+  private Journal openJournal() throws IOException {
+    return node.isPresent()
+        ? Journal.ofNode(node.get())
+        : Journal.ofHome(home.orElseThrow().root(), context());
+  }
+
+  /** A node without upgrades may lack the events that had them, which only its journal shows. */
+  private Optional<UpgradesJson> askNode() {
+    return node.map(running -> running.get("/v1/upgrades", UpgradesJson.class))
+        .filter(json -> !json.upgrades().isEmpty());
+  }
+
+  private void printOnce() throws IOException, ConfigException {
+    connect();
+    Optional<Journal> stopped = node.isEmpty() ? Optional.of(openJournal()) : Optional.empty();
     Supplier<Journal> journal = () -> stopped.orElseGet(() -> Journal.ofNode(node.orElseThrow()));
-    // A node without upgrades may lack the events that had them, which only its journal shows.
-    Supplier<UpgradesJson> upgrades =
-        () ->
-            node.map(running -> running.get("/v1/upgrades", UpgradesJson.class))
-                .filter(json -> !json.upgrades().isEmpty())
-                .orElseGet(() -> readUpgrades(journal.get(), context().codecs()));
-    if (!watches) {
-      UpgradesJson known = upgrades.get();
-      Optional<String> behind = node.flatMap(UpgradeStatusCommand::describeIfLeftBehind);
-      if (known.upgrades().isEmpty() && JournalHistory.replacesRetired(journal.get().source())) {
-        behind.ifPresent(this::printNote);
-        throw OperatorError.cannotTell(
-            "This node's upgrades are unknown, because " + JournalHistory.RETIRED + ".");
-      }
-      printUpgrades(known, node);
-      if (behind.isPresent() || stopped.isPresent()) {
-        describeUncountedVote(journal.get()).ifPresent(this::printNote);
-      }
+    UpgradesJson known = askNode().orElseGet(() -> readUpgrades(journal.get(), context().codecs()));
+    Optional<String> behind = node.flatMap(UpgradeStatusCommand::describeIfLeftBehind);
+    if (known.upgrades().isEmpty() && JournalHistory.replacesRetired(journal.get().source())) {
       behind.ifPresent(this::printNote);
-      return ExitCode.DONE;
+      throw OperatorError.cannotTell(
+          "This node's upgrades are unknown, because " + JournalHistory.RETIRED + ".");
     }
-    if (node.isEmpty()) {
+    printUpgrades(known, known.upgrades());
+    if (behind.isPresent() || stopped.isPresent()) {
+      describeUncountedVote(journal.get()).ifPresent(this::printNote);
+    }
+    behind.ifPresent(this::printNote);
+  }
+
+  private void watch() throws IOException, ConfigException, InterruptedException {
+    List<UpgradeJson> known = pollAcrossHandover().upgrades();
+    List<Hash> awaited = node.map(UpgradeStatusCommand::fetchOpenProposals).orElse(List.of());
+    for (Hash open : awaited) {
+      boolean isKnown = known.stream().anyMatch(one -> one.proposalId().equals(open));
+      printNote(
+          "note: waiting for the decision on proposal "
+              + open.brief()
+              + (isKnown ? "." : ". Its steps appear below if this node follows it."));
+    }
+    Watch.pollAndPrintChanges(
+        json -> node.isEmpty() || isDoneOrFail(json, awaited, node.get()),
+        this::pollAcrossHandover,
+        json -> formatUpgrades(newest(json), any -> Optional.empty()),
+        json -> printUpgrades(json, newest(json)));
+  }
+
+  /** A node does not answer while it becomes the mainnet build, and may get another port. */
+  private UpgradesJson pollAcrossHandover()
+      throws IOException, ConfigException, InterruptedException {
+    for (int failures = 0; ; Thread.sleep(Watch.INTERVAL)) {
+      try {
+        if (home.filter(RunningHandover::isUnderWay).isEmpty()) {
+          return poll();
+        }
+      } catch (OperatorError away) {
+        boolean mayReturn =
+            home.map(own -> isOnMainnet(own) && HomeLock.findHolder(own).isPresent())
+                .orElse(expectsHandover);
+        if (away.exitCode() != ExitCode.UNREACHABLE
+            || !(mayReturn || home.filter(RunningHandover::isUnderWay).isPresent())
+            || ++failures > MAX_POLLS_IN_HANDOVER) {
+          throw away;
+        }
+      }
+    }
+  }
+
+  private UpgradesJson poll() throws IOException, ConfigException {
+    connect();
+    if (node.isEmpty() && !isOnMainnet(home.orElseThrow())) {
       throw new OperatorError(
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
-    List<Hash> awaited = fetchOpenProposals(node.get());
-    awaited.forEach(
-        open ->
-            printNote(
-                "note: waiting for the decision on proposal "
-                    + open.brief()
-                    + (upgrades.get().upgrades().stream()
-                            .anyMatch(one -> one.proposalId().equals(open))
-                        ? "."
-                        : ". It appears below once a block holds this validator's Yes.")));
-    Watch.pollAndPrintChanges(
-        json -> {
-          boolean isDone = isDone(json, node.get());
-          // This comes second, because a rejection makes an earlier upgrade count as done.
-          requireNotFailed(awaited, node.get());
-          describeIfLeftBehind(node.get())
-              .ifPresent(
-                  behind -> {
-                    throw OperatorError.no(
-                        describeUncountedVote(journal.get()).map(vote -> vote + " ").orElse("")
-                            + behind);
-                  });
-          return isDone;
-        },
-        upgrades::get,
-        json -> formatUpgrades(json, any -> Optional.empty()),
-        json -> printUpgrades(json, node));
-    return ExitCode.DONE;
+    Optional<UpgradesJson> answer = askNode();
+    UpgradesJson json =
+        answer.isPresent() ? answer.get() : readUpgrades(openJournal(), context().codecs());
+    expectsHandover =
+        newest(json).stream()
+            .flatMap(upgrade -> upgrade.target().stream())
+            .anyMatch(target -> target.network() == MainnetHandover.TARGET);
+    return json;
   }
 
-  private void printUpgrades(UpgradesJson json, Optional<NodeHttpClient> node) {
+  private static boolean isOnMainnet(HomeLayout home) {
+    return MainnetHandover.findMainnetPair(new ReadOnlyDisk(), home).isPresent();
+  }
+
+  private static List<UpgradeJson> newest(UpgradesJson json) {
+    return json.upgrades().stream().limit(1).toList();
+  }
+
+  private boolean isDoneOrFail(UpgradesJson json, List<Hash> awaited, NodeHttpClient running) {
+    boolean isDone = isDone(json, running) && home.filter(RunningHandover::isUnderWay).isEmpty();
+    // This comes second, because a rejection makes an earlier upgrade count as done.
+    requireNotFailed(awaited, running);
+    Optional<String> behind = describeIfLeftBehind(running);
+    if (behind.isPresent()) {
+      throw OperatorError.no(
+          describeUncountedVote(Journal.ofNode(running)).map(vote -> vote + " ").orElse("")
+              + behind.get());
+    }
+    return isDone;
+  }
+
+  private void printUpgrades(UpgradesJson json, List<UpgradeJson> shown) {
     print(
         formatUpgrades(
-            json, upgrade -> node.flatMap(running -> forecastActivation(running, upgrade))),
+            shown, upgrade -> node.flatMap(running -> forecastActivation(running, upgrade))),
         json);
   }
 
@@ -287,9 +355,9 @@ final class UpgradeStatusCommand extends AdnCommand {
   }
 
   private static List<String> formatUpgrades(
-      UpgradesJson json, Function<UpgradeJson, Optional<String>> activation) {
+      List<UpgradeJson> upgrades, Function<UpgradeJson, Optional<String>> activation) {
     Table table = new Table();
-    for (UpgradeJson upgrade : json.upgrades()) {
+    for (UpgradeJson upgrade : upgrades) {
       table
           .row("")
           .row("proposal", upgrade.proposalId())
@@ -298,7 +366,7 @@ final class UpgradeStatusCommand extends AdnCommand {
           .row("step", upgrade.step())
           .row("", upgrade.sentence());
     }
-    return json.upgrades().isEmpty()
+    return upgrades.isEmpty()
         ? List.of("this node has taken part in no upgrade")
         : table.lines().stream().skip(1).toList();
   }

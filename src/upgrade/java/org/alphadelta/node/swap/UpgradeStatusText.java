@@ -50,7 +50,7 @@ public final class UpgradeStatusText {
                   : "; the old Delta is still closing.");
       case HANDED_OVER ->
           lenientFormat(
-              "Handed over to the %s build, which takes over by itself unless ADN_BUILD is set. 'adn status' may say 'stopped' or 'starting' for a minute.",
+              "Handed over to the %s build, which takes over by itself unless ADN_BUILD is set.",
               upgrade.target().network());
     };
   }

@@ -1,0 +1,35 @@
+package org.alphadelta.operator.client;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import org.alphadelta.node.home.MainnetHandover;
+import org.alphadelta.storage.disk.Disk;
+import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.disk.HomeLock;
+import org.alphadelta.storage.disk.ReadOnlyDisk;
+
+/** Tells a node that is becoming the mainnet build from one that has stopped. */
+public final class RunningHandover {
+  /** How long a process id counts. It may be that of a container, or be used again. */
+  private static final Duration MAX_GAP = Duration.ofMinutes(5);
+
+  private RunningHandover() {}
+
+  /**
+   * Returns whether a process is at work on a home that points to mainnet and still has its old
+   * chains. That process keeps its id, but holds no lock while it changes its program.
+   */
+  public static boolean isUnderWay(HomeLayout home) {
+    Disk disk = new ReadOnlyDisk();
+    return MainnetHandover.findMainnetPair(disk, home).isPresent()
+        && home.pairNames(disk).stream().anyMatch(name -> name.matches("(dev|test)net-g.*"))
+        && (HomeLock.findHolder(home).isPresent()
+            || (isRecent(home) && HomeLock.isLastHolderAlive(home)));
+  }
+
+  private static boolean isRecent(HomeLayout home) {
+    long ageMillis =
+        InstantSource.system().millis() - home.currentPairFile().toFile().lastModified();
+    return ageMillis < MAX_GAP.toMillis();
+  }
+}
