@@ -82,13 +82,16 @@ public record IncidentStory(List<ObservedJournal> journals, List<Incident> incid
    * incidents of the period.
    */
   public static IncidentStory between(long sinceMillis, long untilMillis, Reader reader) {
-    for (long lead = LEAD_MILLIS; ; lead = widen(lead)) {
+    long lead = LEAD_MILLIS;
+    while (true) {
       long latest = LongMath.saturatedAdd(untilMillis, lead);
       IncidentStory story = since(sinceMillis, horizon -> reader.read(horizon, latest));
-      if (latest == Long.MAX_VALUE
-          || !story.limitToPeriod(sinceMillis, untilMillis).goesOnAfter(latest - LEAD_MILLIS / 2)) {
+      IncidentStory period = story.limitToPeriod(sinceMillis, untilMillis);
+      if (latest == Long.MAX_VALUE || !period.goesOnAfter(latest - LEAD_MILLIS / 2)) {
         return story;
       }
+      // A stall that has not ended outlasts every step.
+      lead = period.goesOnAfter(TimeSpan.OPEN - 1) ? Long.MAX_VALUE : widen(lead);
     }
   }
 

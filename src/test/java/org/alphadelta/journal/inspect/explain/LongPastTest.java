@@ -129,6 +129,28 @@ class LongPastTest {
         .hasSizeLessThan(40);
   }
 
+  @Test
+  void readsTheJournalOnlyTwiceWhileTheChainIsStillStalled() {
+    night.stallsAtHeight(HOUR, 7);
+    addRoutine(2 * HOUR, 3 * DAY);
+    RecordSource source = RecordSource.of(night.records());
+    AtomicLong readings = new AtomicLong();
+
+    IncidentStory story =
+        IncidentStory.between(
+            0,
+            millis(2 * HOUR),
+            (horizon, latest) -> {
+              readings.incrementAndGet();
+              return List.of(
+                  ObservedJournal.read(
+                      "", source, Histories.CODECS, Long.MAX_VALUE, new Horizon(horizon), latest));
+            });
+
+    assertThat(story.toText()).isEqualTo(whole.get().toText());
+    assertThat(readings).hasValue(2);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void readsTheNotesOfAListingOnlyAsFarAsItGoes(boolean isClockSetBack) {
