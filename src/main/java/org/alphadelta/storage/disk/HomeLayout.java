@@ -328,12 +328,15 @@ public record HomeLayout(Path root) {
     return new HomeLayout(root.resolve("archive"));
   }
 
-  /** Returns the home whose {@link #archive} this is, if any. */
+  /**
+   * Returns the home whose {@link #archive} this is, if any. An archive has no keys, so a home with
+   * a node key only shares the name.
+   */
   public Optional<HomeLayout> findHomeOfArchive() {
-    return Optional.ofNullable(root.toAbsolutePath().normalize().getParent())
-        .filter(parent -> root.toAbsolutePath().normalize().endsWith("archive"))
-        .map(HomeLayout::new)
-        .filter(HomeLayout::exists);
+    Path absolute = root.toAbsolutePath().normalize();
+    return absolute.endsWith("archive") && !FileStatus.exists(nodeKey())
+        ? Optional.ofNullable(absolute.getParent()).map(HomeLayout::new).filter(HomeLayout::exists)
+        : Optional.empty();
   }
 
   @Override
