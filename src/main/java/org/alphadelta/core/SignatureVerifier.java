@@ -9,6 +9,9 @@ import java.util.function.BiPredicate;
  */
 @FunctionalInterface
 public interface SignatureVerifier {
+  /** Accepts everything. It is only for signatures that this process has made or verified. */
+  SignatureVerifier VOUCHED = (key, message, signature) -> true;
+
   boolean verify(PublicKey key, Bytes message, Signature signature);
 
   /**

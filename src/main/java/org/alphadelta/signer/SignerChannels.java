@@ -91,6 +91,11 @@ public final class SignerChannels {
     return channels.values().stream().flatMap(channel -> channel.state().stream()).toList();
   }
 
+  /** Returns a chain's signing state as the signer last reported it. */
+  public Optional<SignRecord> findState(ChainId chain) {
+    return Optional.ofNullable(channels.get(chain)).flatMap(ChainChannel::state);
+  }
+
   /** Returns how far the validator had signed before this process, or {@link Position#NONE}. */
   public Position firstWatermark(ChainId chain) {
     ChainChannel channel = channels.get(chain);

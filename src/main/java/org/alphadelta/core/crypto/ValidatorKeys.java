@@ -56,7 +56,12 @@ public final class ValidatorKeys {
   }
 
   public Optional<Signer> get(PublicKey key) {
-    return keys.stream().filter(held -> held.publicKey().equals(key)).findFirst();
+    for (Signer held : keys) { // no stream: this runs for every vote
+      if (held.publicKey().equals(key)) {
+        return Optional.of(held);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<Signer> findSignerIn(Committee committee) {

@@ -7,7 +7,6 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Signer;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.runtime.NodeEnvironment;
-import org.alphadelta.protocol.genesis.Trust;
 import org.alphadelta.protocol.ledger.ChainHead;
 
 /** The node's shared resources together with the operator's chain settings. */
@@ -37,17 +36,13 @@ public record ChainEnvironment(NodeEnvironment node, ChainSettings settings) {
    * because a Byzantine validator can show that header and withhold its block.
    */
   public boolean isVotingAllowedByTrust(ChainHead head) {
-    Trust trust = node.trust().get();
-    return trust.findDispute(head.chain()).isEmpty()
-        && trust.findTrustedBlockFrom(head.chain(), head.nextHeight() + 1).isEmpty();
+    return node.trust().isOpenFrom(head.chain(), head.nextHeight() + 1);
   }
 
   /**
    * Returns whether a chain is disputed or below a checkpoint, so that its committee may have left.
    */
   public boolean isDisputedOrBelowCheckpoint(ChainHead head) {
-    Trust trust = node.trust().get();
-    return trust.findDispute(head.chain()).isPresent()
-        || trust.findTrustedBlockFrom(head.chain(), head.nextHeight()).isPresent();
+    return !node.trust().isOpenFrom(head.chain(), head.nextHeight());
   }
 }

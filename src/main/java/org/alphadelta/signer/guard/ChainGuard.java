@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -101,15 +102,16 @@ public final class ChainGuard {
     this.record = state.record();
     this.lastChange = state.lastChange();
     this.verifier =
-        (key, message, signature) ->
-            verifier.isEmpty()
-                || isOwnLastSignature(key, message, signature)
-                || verifier.get().verify(key, message, signature);
+        verifier.isEmpty()
+            ? SignatureVerifier.VOUCHED
+            : (key, message, signature) ->
+                isOwnLastSignature(key, message, signature)
+                    || verifier.get().verify(key, message, signature);
   }
 
   /** Returns the refusal or the signature. */
   public SignerMessage sign(SignerMessage.SignConsensus asked, Signer key) {
-    Optional<Rejection> behind = searchEvidence(votesIn(asked));
+    Optional<Rejection> behind = searchEvidence(() -> votesIn(asked));
     if (behind.isPresent()) {
       return SignerMessage.Refused.of(behind.get());
     }
@@ -178,7 +180,7 @@ public final class ChainGuard {
       return Optional.empty();
     }
     Optional<Rejection> behind =
-        searchEvidence(change.certificate().votes().map(OwnMessage.OfVote::new));
+        searchEvidence(() -> change.certificate().votes().map(OwnMessage.OfVote::new));
     if (behind.isPresent()) {
       return behind;
     }
@@ -215,8 +217,8 @@ public final class ChainGuard {
     currentCommitteeEpoch().requireCertified(header, change.certificate());
   }
 
-  private Optional<Rejection> searchEvidence(Stream<OwnMessage> votes) {
-    return trustsNode ? Optional.empty() : suspendOrRaiseWatermarkIfBehind(votes);
+  private Optional<Rejection> searchEvidence(Supplier<Stream<OwnMessage>> votes) {
+    return trustsNode ? Optional.empty() : suspendOrRaiseWatermarkIfBehind(votes.get());
   }
 
   /**

@@ -61,9 +61,10 @@ public final class ChainFiles {
   /** The file refuses to move backwards. A recovery may only replace a stub or a last message. */
   private void writeRecord(SignRecord next) {
     try {
-      if (current.map(GuardState::record).stream()
-          .allMatch(
-              now -> now.isRemoteSignerStub() || now.withoutLastMessageIfInMemory().equals(next))) {
+      if (current
+          .map(GuardState::record)
+          .map(now -> now.isRemoteSignerStub() || now.withoutLastMessageIfInMemory().equals(next))
+          .orElse(true)) {
         records.close();
         FileSignState.overwrite(disk, home, next);
         var unused = records.load(); // opening syncs, which the next vote should not wait for

@@ -2,8 +2,10 @@ package org.alphadelta.signer.store;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.common.collect.Lists;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -254,19 +256,10 @@ public final class FileStateStore implements StateStore {
     } finally {
       finishing.unlock();
     }
-    List<Lock> locks =
-        reads.chains().keySet().stream()
-            .sorted(Comparator.comparing(chain -> chain.canonical().hex()))
-            .map(this::lockOf)
-            .toList();
-    boolean isDirect =
-        writes.validator().isEmpty()
-            && writes.chains().size() <= 1
-            && writes.chains().stream()
-                .allMatch(
-                    next ->
-                        ChainFiles.isOneWrite(
-                            reads.chains().getOrDefault(next.chain(), Optional.empty()), next));
+    List<ChainId> ordered = new ArrayList<>(reads.chains().keySet());
+    ordered.sort(Comparator.comparing(chain -> chain.canonical().hex()));
+    List<Lock> locks = Lists.transform(ordered, this::lockOf);
+    boolean isDirect = isOneWrite(reads, writes);
     // The file's lock comes first, so that no chain is locked while a command is awaited.
     Optional<HomeLock> fileLock = isDirect ? Optional.empty() : Optional.of(lockValidatorFile());
     locks.forEach(Lock::lock);
@@ -291,15 +284,29 @@ public final class FileStateStore implements StateStore {
     }
   }
 
+  private static boolean isOneWrite(Reads reads, Writes writes) {
+    if (writes.validator().isPresent() || writes.chains().size() > 1) {
+      return false;
+    }
+    if (writes.chains().isEmpty()) {
+      return true;
+    }
+    GuardState next = writes.chains().getFirst();
+    return ChainFiles.isOneWrite(reads.chains().getOrDefault(next.chain(), Optional.empty()), next);
+  }
+
   private boolean compareAndWrite(Reads reads, Writes writes, boolean isDirect) {
     if (failure.isPresent()) {
       throw failure.get();
     }
     Content now = readContent();
-    if (!now.validator().equals(reads.validator())
-        || !reads.chains().entrySet().stream()
-            .allMatch(read -> openChain(read.getKey()).read().equals(read.getValue()))) {
+    if (!now.validator().equals(reads.validator())) {
       return false;
+    }
+    for (var read : reads.chains().entrySet()) {
+      if (!openChain(read.getKey()).read().equals(read.getValue())) {
+        return false;
+      }
     }
     syncIfNew(now);
     if (isDirect) {

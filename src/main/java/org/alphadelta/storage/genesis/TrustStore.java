@@ -1,5 +1,6 @@
 package org.alphadelta.storage.genesis;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,9 @@ import org.alphadelta.storage.disk.HomeLayout;
  * on first use. If the file is lost, the node's chains and its peers supply the histories again.
  */
 public final class TrustStore {
+  private record Opening(Trust trust, long height) {}
+
+  private final Map<ChainId, Opening> openings = new ConcurrentHashMap<>();
   private final Pins pins;
   private final SignatureVerifier verifier;
   private final Upkeep upkeep;
@@ -60,6 +64,25 @@ public final class TrustStore {
    */
   public Trust get() {
     return trust.orElseGet(this::load);
+  }
+
+  /**
+   * Returns whether a chain is undisputed, and no trusted block lies at or above a height. Every
+   * block asks this, so a yes is kept for the later heights until the value changes.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  public boolean isOpenFrom(ChainId chain, long height) {
+    Trust now = get();
+    Opening known = openings.get(chain);
+    if (known != null && known.trust() == now && known.height() <= height) {
+      return true;
+    }
+    boolean isOpen =
+        now.findDispute(chain).isEmpty() && now.findTrustedBlockFrom(chain, height).isEmpty();
+    if (isOpen) {
+      openings.put(chain, new Opening(now, height));
+    }
+    return isOpen;
   }
 
   private synchronized Trust load() {

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -221,7 +222,7 @@ class ConditionRulesTest {
           disabled == DisabledReason.STOPPED
               ? fresh.withLastSignableHeight(0)
               : fresh.withRaisedWatermark(Position.SIGNING_DISABLED);
-      var watermarks = new RaisedWatermarks(List.of(state), Optional.empty());
+      var watermarks = new RaisedWatermarks(Map.of(state.chain(), state), Optional.empty());
       assertThat(watermarks.findDisabledReason(alpha)).contains(disabled);
       assertThat(watermarks.lastHeightWithheldFromVoting(alpha)).isZero();
       assertThat(codes(SampleFacts.withSigningDisabled(SampleFacts.HEALTHY, disabled)))

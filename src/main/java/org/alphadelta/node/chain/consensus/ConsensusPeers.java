@@ -2,7 +2,7 @@ package org.alphadelta.node.chain.consensus;
 
 import akka.util.ByteString;
 import com.google.common.collect.MapMaker;
-import com.google.common.collect.Streams;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -138,21 +138,24 @@ final class ConsensusPeers {
    * receive the message. A member gets the block only if it counts this node as a member too.
    */
   void broadcast(ConsensusMessage message, Committee committee, Consensus.Bodies bodies) {
-    sendCompactedIfPossible(
-        peersOfClass(PeerClass.MEMBER)
-            .filter(peer -> recognizesUsAs(peer, Verdict.MEMBER))
-            .toList(),
-        message,
-        committee,
-        bodies);
-    send(
-        Streams.concat(
-                peersOfClass(PeerClass.MEMBER)
-                    .filter(peer -> !recognizesUsAs(peer, Verdict.MEMBER)),
-                peersOfClass(PeerClass.PINNED),
-                peersOfClass(PeerClass.UNTRUSTED).limit(MAX_OBSERVERS))
-            .toList(),
-        message instanceof ConsensusMessage.ProposalMessage whole ? whole.withoutBody() : message);
+    List<PeerConnection> members = new ArrayList<>();
+    List<PeerConnection> others = new ArrayList<>();
+    int observers = 0;
+    for (PeerConnection peer : connections.values()) {
+      if (peer.peerClass() == PeerClass.MEMBER && recognizesUsAs(peer, Verdict.MEMBER)) {
+        members.add(peer);
+      } else if (peer.peerClass() != PeerClass.UNTRUSTED || ++observers <= MAX_OBSERVERS) {
+        others.add(peer);
+      }
+    }
+    sendCompactedIfPossible(members, message, committee, bodies);
+    if (!others.isEmpty()) {
+      send(
+          others,
+          message instanceof ConsensusMessage.ProposalMessage whole
+              ? whole.withoutBody()
+              : message);
+    }
   }
 
   /** A compact block goes ahead of its proposal, so the receiver does not ask for the body. */
@@ -200,9 +203,5 @@ final class ConsensusPeers {
 
   private static boolean recognizesUsAs(PeerConnection peer, Verdict ofThisNode) {
     return peer.standing().recognition().equals(Optional.of(ofThisNode));
-  }
-
-  private Stream<PeerConnection> peersOfClass(PeerClass peerClass) {
-    return connections.values().stream().filter(peer -> peer.peerClass() == peerClass);
   }
 }

@@ -1,8 +1,9 @@
 package org.alphadelta.node.chain.pair;
 
-import java.util.List;
+import static java.util.stream.Collectors.toUnmodifiableMap;
+
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.crypto.ValidatorKeys;
@@ -20,33 +21,32 @@ import org.alphadelta.storage.signing.SigningFolder;
  * The raised watermarks of this validator, and the chains on which signing is disabled, for its
  * status. The home's files are read once, and the signer reports its states.
  */
-public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels> signer) {
+public record RaisedWatermarks(Map<ChainId, SignRecord> stored, Optional<SignerChannels> signer) {
 
   static RaisedWatermarks of(NodeEnvironment node) {
     Optional<ValidatorId> self = node.keys().map(ValidatorKeys::identity);
-    List<SignRecord> stored =
+    Map<ChainId, SignRecord> stored =
         new SigningFolder(node.home())
             .readEntries().stream()
                 .filter(SigningFolder.State.class::isInstance)
                 .map(entry -> ((SigningFolder.State) entry).record())
                 .filter(record -> self.equals(Optional.of(record.validator())))
-                .toList();
+                .collect(toUnmodifiableMap(SignRecord::chain, record -> record));
     return new RaisedWatermarks(stored, SignerChannels.of(node.keys()));
   }
 
   /** The files stand in until the signer has reported on a chain. */
-  private Stream<SignRecord> signingStates(ChainId chain) {
-    return Stream.concat(signer.stream().flatMap(one -> one.states().stream()), stored.stream())
-        .filter(record -> record.chain().equals(chain))
-        .limit(1);
+  private Optional<SignRecord> findSigningState(ChainId chain) {
+    return signer.flatMap(one -> one.findState(chain)).or(() -> findStored(chain));
+  }
+
+  private Optional<SignRecord> findStored(ChainId chain) {
+    return Optional.ofNullable(stored.get(chain));
   }
 
   /** Returns the last signable height that the home had for a chain when it was opened. */
   Optional<Long> findLastSignableHeight(ChainId chain) {
-    return stored.stream()
-        .filter(one -> one.chain().equals(chain))
-        .flatMap(one -> one.lastHeight().stream())
-        .findFirst();
+    return findStored(chain).flatMap(SignRecord::lastHeight);
   }
 
   /**
@@ -55,12 +55,7 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
   public Optional<DisabledReason> findDisabledReason(ChainId chain) {
     return signer
         .flatMap(remote -> remote.permanentRefusalReason(chain))
-        .or(
-            () ->
-                stored.stream()
-                    .filter(one -> one.chain().equals(chain))
-                    .flatMap(one -> one.disabledReason().stream())
-                    .findFirst());
+        .or(() -> findStored(chain).flatMap(SignRecord::disabledReason));
   }
 
   /**
@@ -68,16 +63,15 @@ public record RaisedWatermarks(List<SignRecord> stored, Optional<SignerChannels>
    * there is none, as on a chain with a {@link #findDisabledReason}.
    */
   public long lastHeightWithheldFromVoting(ChainId chain) {
-    return signingStates(chain)
+    return findSigningState(chain)
         .filter(record -> record.isWatermarkRaisedByOperator() && record.disabledReason().isEmpty())
         .map(SignRecord::watermark)
-        .mapToLong(
+        .map(
             at ->
                 at.compareTo(new Position(at.height(), 0, SigningStep.PRECOMMIT)) < 0
                     ? at.height() - 1
                     : at.height())
-        .max()
-        .orElse(0);
+        .orElse(0L);
   }
 
   /**

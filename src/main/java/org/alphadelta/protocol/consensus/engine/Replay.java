@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.Rejection;
+import org.alphadelta.core.SignatureVerifier;
 import org.alphadelta.protocol.consensus.message.ConsensusRejections;
 import org.alphadelta.protocol.consensus.message.OwnMessage;
 import org.alphadelta.protocol.consensus.message.PolkaCertificate;
@@ -119,7 +120,7 @@ final class Replay {
     }
     MessageProofs ownProofs =
         signer.orElseThrow().vouchesForSignatures()
-            ? new MessageProofs(proofs.chain(), (key, message, signature) -> true)
+            ? new MessageProofs(proofs.chain(), SignatureVerifier.VOUCHED)
             : proofs;
     boolean skipsRounds = false;
     for (OwnMessage own : memory.messages()) {

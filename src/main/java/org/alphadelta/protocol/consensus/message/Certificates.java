@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.alphadelta.core.Quorum;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.SignatureVerifier;
@@ -29,9 +31,8 @@ public final class Certificates {
       ChainId chain,
       Committee committee,
       SignatureVerifier verifier) {
-    List<SignedVote> votes = certificate.votes().toList();
     return checkMembershipAndQuorum(certificate.signatures(), committee)
-        .or(() -> checkSignatures(votes, chain, verifier));
+        .or(() -> checkSignatures(certificate::votes, chain, verifier));
   }
 
   /**
@@ -46,9 +47,10 @@ public final class Certificates {
       Committee committee,
       SignatureVerifier verifier,
       Predicate<SignedVote> held) {
-    List<SignedVote> unknown = certificate.votes().filter(held.negate()).toList();
     return checkMembershipAndQuorum(certificate.signatures(), committee)
-        .or(() -> checkSignatures(unknown, chain, verifier));
+        .or(
+            () ->
+                checkSignatures(() -> certificate.votes().filter(held.negate()), chain, verifier));
   }
 
   private static Optional<Rejection> checkMembershipAndQuorum(
@@ -67,7 +69,11 @@ public final class Certificates {
   }
 
   private static Optional<Rejection> checkSignatures(
-      List<SignedVote> votes, ChainId chain, SignatureVerifier verifier) {
+      Supplier<Stream<SignedVote>> signed, ChainId chain, SignatureVerifier verifier) {
+    if (verifier.equals(SignatureVerifier.VOUCHED)) {
+      return Optional.empty();
+    }
+    List<SignedVote> votes = signed.get().toList();
     BiPredicate<SignedVote, SignatureVerifier> genuine =
         (one, by) -> one.hasValidSignature(chain, by);
     verifier.preverify(votes, genuine);

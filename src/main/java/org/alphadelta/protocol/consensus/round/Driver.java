@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicKey;
@@ -177,7 +179,8 @@ public final class Driver {
   }
 
   public boolean knowsPolka(int of, Hash value) {
-    return findPolka(of, value).isPresent();
+    return votes.hasQuorumFor(VoteType.PREVOTE, of, Optional.of(value))
+        || (polkas.containsKey(of) && findPolka(of, value).isPresent());
   }
 
   /** Returns a polka for a block in any round, or empty if none is known. */
@@ -298,11 +301,14 @@ public final class Driver {
 
   /** Returns the polka for a value in the latest round up to {@code last} that has one. */
   public Optional<PolkaCertificate> newestPolka(int last, Hash value) {
-    return Stream.concat(polkas.keySet().stream(), votes.rounds().stream())
-        .filter(of -> of <= last)
-        .sorted(Comparator.reverseOrder())
-        .flatMap(of -> findPolka(of, value).stream())
-        .findFirst();
+    NavigableSet<Integer> rounds = new TreeSet<>(polkas.keySet());
+    rounds.addAll(votes.rounds());
+    for (int of : rounds.headSet(last, true).descendingSet()) {
+      if (knowsPolka(of, value)) {
+        return findPolka(of, value);
+      }
+    }
+    return Optional.empty();
   }
 
   public static List<VoteSignature> toSignatures(List<SignedVote> votes) {

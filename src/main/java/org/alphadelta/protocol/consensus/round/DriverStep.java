@@ -129,12 +129,12 @@ public final class DriverStep {
   private void onThreshold(Threshold threshold) {
     switch (threshold) {
       case Threshold.PolkaValue t -> {
-        requestBlockIfUnvalidated(t.value(), voters(VoteType.PREVOTE, t.round(), t.value()));
+        requestBlockFromVoters(VoteType.PREVOTE, t.round(), t.value());
         toDriver().findPolka(t.round(), t.value()).ifPresent(this::storePolka);
         flagNewPolkaIfCurrentRound(t.round());
       }
       case Threshold.PrecommitValue t ->
-          requestBlockIfUnvalidated(t.value(), voters(VoteType.PRECOMMIT, t.round(), t.value()));
+          requestBlockFromVoters(VoteType.PRECOMMIT, t.round(), t.value());
       case Threshold.PolkaNil t -> {}
       case Threshold.PolkaAny t -> {}
       case Threshold.PrecommitAny t -> {}
@@ -300,8 +300,12 @@ public final class DriverStep {
     }
   }
 
-  private List<PublicKey> voters(VoteType type, int round, Hash value) {
-    return votes.votesFor(type, round, value).stream().map(v -> v.vote().validator()).toList();
+  private void requestBlockFromVoters(VoteType type, int round, Hash value) {
+    if (!validity.containsKey(value)) {
+      requestBlockIfUnvalidated(
+          value,
+          votes.votesFor(type, round, value).stream().map(v -> v.vote().validator()).toList());
+    }
   }
 
   private Driver toDriver() {

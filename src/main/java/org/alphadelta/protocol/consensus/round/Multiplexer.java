@@ -163,11 +163,13 @@ public final class Multiplexer {
   }
 
   private Optional<RoundInput> matchPolka(int here) {
-    return proposals.inRound(here).stream()
-        .map(signed -> signed.proposal().value())
-        .filter(value -> driver.isValid(value) && driver.knowsPolka(here, value))
-        .<RoundInput>map(RoundInput.ProposalAndPolkaCurrent::new)
-        .findFirst();
+    for (SignedProposal signed : proposals.inRound(here)) {
+      Hash value = signed.proposal().value();
+      if (driver.isValid(value) && driver.knowsPolka(here, value)) {
+        return Optional.of(new RoundInput.ProposalAndPolkaCurrent(value));
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<RoundInput> matchPolkaNil(int here) {
