@@ -16,8 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.alphadelta.core.Digits;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicText;
 import org.alphadelta.core.log.LogCode;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.config.NodeConfig;
@@ -39,16 +43,15 @@ final class ArchiveKeeper {
   private static final Duration PAUSE = Duration.ofSeconds(15);
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
 
-  /** Somebody has stopped the archive, or the next start would fail in the same way. */
-  private static final Set<Integer> FINAL_CODES =
-      Set.of(
-          ExitCode.DONE,
-          ExitCode.USAGE,
-          ExitCode.SAFETY_STOP,
-          ExitCode.WRONG_BUILD,
-          StopSignal.SIGINT.exitCode(),
-          StopSignal.SIGTERM.exitCode());
+  /** Somebody has stopped the archive, which is no failure. */
+  private static final Set<Integer> STOP_CODES =
+      Set.of(ExitCode.DONE, StopSignal.SIGINT.exitCode(), StopSignal.SIGTERM.exitCode());
 
+  /** The next start would fail in the same way. */
+  private static final Set<Integer> REFUSAL_CODES =
+      Set.of(ExitCode.USAGE, ExitCode.SAFETY_STOP, ExitCode.WRONG_BUILD);
+
+  private final MonotonicClock clock = MonotonicClock.system();
   private final Launcher launcher;
   private final NodeConfig config;
   private final HomeLayout archive;
@@ -56,6 +59,9 @@ final class ArchiveKeeper {
   private final int restPort;
   private Optional<Process> child = Optional.empty();
   private boolean isEnding;
+
+  /** Until when the status shows a failure. A new process must outlast {@link #PAUSE} to end it. */
+  private volatile long failedUntilMillis = Long.MIN_VALUE;
 
   ArchiveKeeper(Launcher launcher, NodeConfig config, int peerPort, int restPort) {
     this.launcher = launcher;
@@ -103,9 +109,15 @@ final class ArchiveKeeper {
   }
 
   /** Starts the archive in the background, if the home has one that serves anything. */
-  void start() {
+  void start(Upkeep upkeep) {
+    PublicText reason = PublicText.of("late validators cannot catch up from this node");
+    upkeep.watch(new Upkeep.Failure(UpkeepTask.ARCHIVE, reason), this::hasFailed);
     Runtime.getRuntime().addShutdownHook(new Thread(this::stopChild, "stop-archive"));
     Thread.ofPlatform().daemon().name("archive").start(() -> keepRunning(PAUSE));
+  }
+
+  boolean hasFailed() {
+    return clock.millis() < failedUntilMillis;
   }
 
   void keepRunning(Duration pause) {
@@ -123,6 +135,7 @@ final class ArchiveKeeper {
         Thread.sleep(pause);
       }
     } catch (IOException | InterruptedException | RuntimeException failure) {
+      failedUntilMillis = Long.MAX_VALUE;
       warn("the archive cannot be started: " + failure.getMessage());
     }
   }
@@ -131,12 +144,14 @@ final class ArchiveKeeper {
   private Optional<String> tryToRun() throws IOException, InterruptedException {
     Path root = archive.root();
     if (Files.exists(root) ? Volumes.isEmptyFolder(root) : Files.isSymbolicLink(root)) {
+      failedUntilMillis = Long.MAX_VALUE;
       return Optional.of(root + " is empty or leads nowhere. Mount its volume, or delete it.");
     }
     if (!hasChains()) {
+      failedUntilMillis = Long.MIN_VALUE;
       return Optional.empty();
     }
-    // Several nodes of one machine take turns, because peers try only one port.
+    // Several nodes of one machine take turns, because peers try only one port. That is no failure.
     return PortCheck.isFree(BindHosts.forPeers(config), peerPort)
         ? runChild()
         : Optional.of("port " + peerPort + " is taken");
@@ -154,14 +169,16 @@ final class ArchiveKeeper {
     if (started.isEmpty()) {
       return Optional.empty();
     }
+    failedUntilMillis = Math.min(failedUntilMillis, clock.millis() + PAUSE.toMillis());
     String lastLine;
     // The archive keeps its log in its own home.
     try (BufferedReader output = started.get().inputReader(StandardCharsets.UTF_8)) {
       lastLine = output.lines().reduce("", (earlier, later) -> later);
     }
     int code = started.get().waitFor();
+    failedUntilMillis = STOP_CODES.contains(code) ? Long.MIN_VALUE : Long.MAX_VALUE;
     String reason = "it has ended with exit code " + code + ", after this line: " + lastLine;
-    if (!FINAL_CODES.contains(code)) {
+    if (!STOP_CODES.contains(code) && !REFUSAL_CODES.contains(code)) {
       return Optional.of("it has ended with exit code " + code + "; see " + archive.recentLog());
     }
     warn("the archive stays stopped until this node starts again, because " + reason);

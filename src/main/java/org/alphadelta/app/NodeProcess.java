@@ -108,6 +108,7 @@ final class NodeProcess {
   private final NodeWiring wiring;
   private final InstantSource clock;
   private final NodeShutdown shutdown = new NodeShutdown(this::applyRestartRule);
+  private final Upkeep upkeep = new Upkeep();
   private final JournalAnchorWriter anchor;
   private final Function<Journaling, UpgradeProtocol.Upgrades> upgrades;
   private final StreamStates states;
@@ -439,7 +440,7 @@ final class NodeProcess {
                     .findLowSpaceWarning()
                     .isPresent());
     NodeEnvironment environment =
-        new NodeEnvironment(disk, home, verifier, validator, pins, metrics, new Upkeep())
+        new NodeEnvironment(disk, home, verifier, validator, pins, metrics, upkeep)
             .withSettings(
                 budget,
                 IpfsKeys.gateways(config.settings(), context.shell().environment()),
@@ -483,5 +484,9 @@ final class NodeProcess {
         names,
         running -> network = running,
         shutdown::begin);
+  }
+
+  Upkeep upkeep() {
+    return upkeep;
   }
 }

@@ -178,7 +178,7 @@ final class StartCommand extends AdnCommand {
     if (!archive && layout.findHomeOfArchive().isPresent()) {
       throw OperatorError.usage(
           layout
-              + " is an archive, which needs no keys. Start its node, which also runs it, or add --archive.");
+              + " is an archive, which needs no keys. Add --archive, or start its node, which runs it unless ADN_ARCHIVE is no.");
     }
     if (check) {
       return checkStart(layout);
@@ -344,7 +344,7 @@ final class StartCommand extends AdnCommand {
                 journaling -> Upgrades.upgradeActorFactory(journaling, context()::canRun));
         process.setAfterActors(source.releaseClaim());
         var unused = source.failure().thenAccept(process::beginShutdown);
-        keeper.filter(any -> mainnet.isPresent()).ifPresent(ArchiveKeeper::start);
+        keeper.filter(any -> mainnet.isPresent()).ifPresent(one -> one.start(process.upkeep()));
         return process.run(recovered);
       }
     }

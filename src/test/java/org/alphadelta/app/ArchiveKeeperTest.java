@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
+import org.alphadelta.core.log.Upkeep;
+import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.harness.Waiting;
 import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.node.config.Launcher;
@@ -34,9 +36,28 @@ class ArchiveKeeperTest {
         Thread.ofPlatform().daemon().start(() -> keeper.keepRunning(Duration.ofMillis(20)));
     Set<Thread.State> afterATry = Set.of(Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
     assertThat(Waiting.until(PATIENCE, () -> afterATry.contains(thread.getState()))).isTrue();
+    assertThat(keeper.hasFailed()).isTrue();
     Files.move(away.root(), directory.resolve("share"));
 
     assertThat(thread.join(PATIENCE)).isTrue();
     assertThat(directory.resolve("adn.ran")).hasContent("--archive");
+    assertThat(keeper.hasFailed()).as("after an orderly end").isFalse();
+  }
+
+  @Test
+  void anArchiveThatRefusesToStartShowsInTheStatus(@TempDir Path directory) throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    Files.createDirectories(home.archive().chains().resolve("testnet-g0-1234"));
+    Files.createFile(home.archive().currentPairFile());
+    Path script = Files.writeString(directory.resolve("adn"), "#!/bin/sh\nexit 10\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    NodeConfig config =
+        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+    Upkeep upkeep = new Upkeep();
+
+    new ArchiveKeeper(new Launcher(script), config, 0, 0).start(upkeep);
+
+    assertThat(Waiting.until(PATIENCE, () -> !upkeep.failures().isEmpty())).isTrue();
+    assertThat(upkeep.failures().getFirst().task()).isEqualTo(UpkeepTask.ARCHIVE);
   }
 }

@@ -23,7 +23,8 @@ public enum UpkeepTask implements Labeled {
   ACCOUNTS(LogCode.STORAGE_WRITE_FAILED, "the accounts of a new chain cannot be stored"),
   EVIDENCE(LogCode.STORAGE_WRITE_FAILED, "the proof of a rival upgrade or history cannot be saved"),
   SERVING(LogCode.STORAGE_READ_FAILED, "a file that a peer asks for cannot be read"),
-  TOKENS(LogCode.HTTP_TOKENS_UNREADABLE, "no named admin token works");
+  TOKENS(LogCode.HTTP_TOKENS_UNREADABLE, "no named admin token works"),
+  ARCHIVE(LogCode.NODE_ARCHIVE_STOPPED, "the archive does not run");
 
   private final LogCode logCode;
   private final String trouble;

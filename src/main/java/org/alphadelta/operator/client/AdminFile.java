@@ -140,7 +140,7 @@ public record AdminFile(
           ExitCode.UNREACHABLE,
           "node unreachable: no archive is running in "
               + home
-              + ". It starts with its mainnet node, whose log says why it has not. See docs/tasks/handover.md#the-archive.");
+              + ". Its mainnet node starts it, unless ADN_ARCHIVE is no. See docs/tasks/handover.md#the-archive.");
     }
     if (RunningHandover.isUnderWay(home)) {
       return new OperatorError(
