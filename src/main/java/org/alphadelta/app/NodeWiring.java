@@ -32,10 +32,6 @@ public record NodeWiring(
         HttpServer::listen);
   }
 
-  public NodeWiring with(Disk other) {
-    return new NodeWiring(other, verifier, clock, peers, http);
-  }
-
   public NodeWiring with(SignatureVerifier other) {
     return new NodeWiring(disk, other, clock, peers, http);
   }

@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Iterator;
 
 /**
  * Computes SHA-256 hashes (FIPS 180-4) with the JDK, either plain or with a domain separation tag.
@@ -39,13 +38,6 @@ public final class Sha256 {
       part.addToDigest(digest);
     }
     return new Hash(Bytes.wrap(digest.digest()));
-  }
-
-  /** Returns the hash of a stream of parts, which need not fit in memory together. */
-  public static Hash plain(Iterator<Bytes> parts) {
-    Running hash = new Running(); // The iterator may be using this thread's digest.
-    parts.forEachRemaining(hash::add);
-    return hash.finish();
   }
 
   /**

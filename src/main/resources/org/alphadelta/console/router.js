@@ -19,7 +19,7 @@
 import { html, nothing, render } from './lit.js';
 import { ApiError, keepFresh, node, start } from './api.js';
 import { showHeader } from './header.js';
-import { empty, failure, heading, href, loading } from './ui.js';
+import { empty, failure, heading, loading } from './ui.js';
 
 /**
  * The pages, by the first segment of their address. `tab` is the tab that a page belongs to, and
@@ -85,12 +85,6 @@ class View {
   live(topics, load) {
     const update = async () => this.show(await load());
     return keepFresh(topics, () => update().catch((error) => this.fail(error)), this.signal);
-  }
-
-  /** Changes the address without opening the page again, as for a filter. */
-  replaceQuery(query) {
-    this.query = query;
-    history.replaceState(null, '', href([this.name, ...this.params], query));
   }
 
   leave() {

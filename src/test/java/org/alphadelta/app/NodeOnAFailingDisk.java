@@ -5,6 +5,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.alphadelta.Records;
 import org.alphadelta.cli.Shell;
 import org.alphadelta.harness.InterceptedDisk;
 import org.alphadelta.storage.disk.Disk;
@@ -28,7 +29,8 @@ public final class NodeOnAFailingDisk {
     Path triggers = Path.of(System.getProperty(TRIGGERS, ""));
     Disk disk = InterceptedDisk.of(new FileDisk(), (what, file) -> fail(what, file, triggers));
     System.exit(
-        Main.node(Main.context(Shell.ofProcess()), NodeWiring.standard().with(disk))
+        Main.node(
+                Main.context(Shell.ofProcess()), Records.with(NodeWiring.standard(), "disk", disk))
             .execute(arguments));
   }
 

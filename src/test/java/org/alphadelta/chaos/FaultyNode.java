@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import org.alphadelta.Records;
 import org.alphadelta.app.Main;
 import org.alphadelta.app.NodeWiring;
 import org.alphadelta.cli.Shell;
@@ -58,7 +59,8 @@ final class FaultyNode {
 
   public static void main(String[] arguments) {
     System.exit(
-        Main.node(Main.context(Shell.ofProcess()), NodeWiring.standard().with(disk))
+        Main.node(
+                Main.context(Shell.ofProcess()), Records.with(NodeWiring.standard(), "disk", disk))
             .execute(arguments));
   }
 }

@@ -70,12 +70,4 @@ class Sha256Test {
     }
     assertThat(signed).hasSize(Purpose.values().length + 5);
   }
-
-  @Test
-  void theIteratorMayComputeHashesItself() {
-    List<Bytes> texts = List.of(Bytes.utf8("one"), Bytes.utf8("two"));
-    assertThat(Sha256.plain(texts.stream().map(text -> Sha256.plain(text).bytes()).iterator()))
-        .isEqualTo(
-            Sha256.plain(Sha256.plain(texts.get(0)).bytes(), Sha256.plain(texts.get(1)).bytes()));
-  }
 }

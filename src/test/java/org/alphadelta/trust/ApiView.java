@@ -48,7 +48,7 @@ record ApiView(
               block ->
                   request.contains("canonical=true")
                       ? block.canonical()
-                      : Json.write(BlockJson.of(block)));
+                      : Json.write(BlockJson.of(block, false)));
     }
     Map<String, Supplier<Record>> routes = new LinkedHashMap<>();
     routes.put(

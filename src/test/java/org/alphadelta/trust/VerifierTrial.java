@@ -146,7 +146,7 @@ final class VerifierTrial {
               end ->
                   responses.add(
                       end.header().upgrade().isPresent() || dice.chance(70)
-                          ? ChainApi.BlockJson.of(end.block())
+                          ? ChainApi.BlockJson.of(end.block(), false)
                           : ApiView.changes(real, end.header().epoch())));
     }
     Path answers =

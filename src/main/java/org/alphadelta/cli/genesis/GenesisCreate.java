@@ -14,6 +14,7 @@ import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.GovernorBound;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.operator.access.ScratchFolder;
@@ -92,7 +93,7 @@ final class GenesisCreate extends AdnCommand {
         .map(source -> source.findPeriodWarning(alpha))
         .orElseGet(() -> ShortPeriods.findWarning(Optional.empty(), alpha.chain()))
         .ifPresent(warning -> confirmation.warnAndConfirm(shell(), warning));
-    HomeFiles.createDirectories(out);
+    SyncedFiles.createDirectories(out);
     if (chunks.isPresent()) {
       new FileTree(new FileDisk(), chunks.get().toAbsolutePath())
           .moveTo(out.toAbsolutePath().resolve(AccountsFile.STATE));

@@ -60,22 +60,8 @@ public final class KeyPair implements Signer {
         .orElseGet(() -> signInJava(content));
   }
 
-  /** Returns a signer that uses only BouncyCastle. It makes the same signatures as this one. */
-  public Signer javaSigner() {
-    return new Signer() {
-      @Override
-      public PublicKey publicKey() {
-        return publicKey;
-      }
-
-      @Override
-      public Signature sign(Bytes message) {
-        return signInJava(message.toArray());
-      }
-    };
-  }
-
-  private Signature signInJava(byte[] content) {
+  /** Signs with BouncyCastle alone, which makes the same signatures as the native library. */
+  Signature signInJava(byte[] content) {
     byte[] signature = new byte[Signature.LENGTH];
     org.bouncycastle.math.ec.rfc8032.Ed25519.sign(
         seed, 0, publicKey.bytes().toArray(), 0, content, 0, content.length, signature, 0);

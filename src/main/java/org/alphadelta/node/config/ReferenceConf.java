@@ -22,14 +22,6 @@ public final class ReferenceConf {
   private ReferenceConf() {}
 
   /**
-   * Returns the text of a configuration file that lists and describes every key. Each key is
-   * commented out and shows its default.
-   */
-  public static String render() {
-    return render(ConfigKeys.ALL, Map.of());
-  }
-
-  /**
    * Returns the text of a configuration file that lists and describes all {@code settings}. The
    * keys in {@code chosen} are set to the given values, which are in HOCON syntax. All other keys
    * are commented out.

@@ -13,10 +13,6 @@ import java.util.Optional;
  */
 public record Setting<T>(
     String key, Optional<String> standard, String meaning, ValueFormat<T> format) {
-  public static <T> Setting<T> of(
-      String key, String standard, ValueFormat<T> format, String meaning) {
-    return new Setting<>(key, Optional.of(standard), meaning, format);
-  }
 
   public static <T> Setting<T> required(String key, ValueFormat<T> format, String meaning) {
     return new Setting<>(key, Optional.empty(), meaning, format);

@@ -194,16 +194,6 @@ public record ValueFormat<T>(
         raw -> scalarText(raw).filter(t -> t.matches("[A-Za-z0-9._-]{" + least + ",63}")));
   }
 
-  /** Accepts a list of {@code host:port} addresses and removes duplicates. */
-  public static ValueFormat<List<ListenAddress>> addresses() {
-    return new ValueFormat<>(
-        "a list of " + ListenAddress.EXPECTED,
-        raw ->
-            parseElements(raw, PeerAddress::parse)
-                .filter(all -> all.stream().allMatch(peer -> peer.nodeKey().isEmpty()))
-                .map(all -> all.stream().map(PeerAddress::address).distinct().toList()));
-  }
-
   /** Checks that the text is a valid path. Some names are invalid in a locale without UTF-8. */
   private static boolean isFileName(String text) {
     try {

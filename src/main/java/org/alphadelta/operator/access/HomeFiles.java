@@ -285,9 +285,4 @@ public final class HomeFiles {
   public static void createFile(Path file, byte[] content, boolean secret) throws IOException {
     SyncedFiles.create(file, content, secret);
   }
-
-  /** Creates a directory with its parents. */
-  public static void createDirectories(Path directory) throws IOException {
-    SyncedFiles.createDirectories(directory);
-  }
 }

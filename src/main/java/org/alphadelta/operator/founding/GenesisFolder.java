@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.alphadelta.core.chain.Role;
+import org.alphadelta.core.crypto.SyncedFiles;
 import org.alphadelta.node.config.PinFile;
 import org.alphadelta.operator.access.HomeFiles;
 import org.alphadelta.protocol.genesis.GenesisPair;
@@ -45,7 +46,7 @@ public final class GenesisFolder {
 
   /** Creates a folder with the parameters, the genesis and the pin file of a new network. */
   public static void create(Path folder, GenesisPair pair) throws IOException {
-    HomeFiles.createDirectories(folder);
+    SyncedFiles.createDirectories(folder);
     write(folder, pair.alpha().parameters(), pair.delta().parameters(), Optional.of(pair));
   }
 }

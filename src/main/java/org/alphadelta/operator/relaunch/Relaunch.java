@@ -99,7 +99,7 @@ public record Relaunch(Path oldHome, Path oldPins, Map<Path, StopReport> reports
       StateFiles files = new StateFiles(new FileDisk(), state);
       Map<ChainKind, AccountsRoot> accounts = new EnumMap<>(ChainKind.class);
       old.chains().forEach(chain -> accounts.put(chain.head().kind(), chain.writeAccounts(files)));
-      HomeFiles.createDirectories(out);
+      SyncedFiles.createDirectories(out);
       SyncedFiles.syncParentDirectory(Files.move(state, out.resolve(AccountsFile.STATE)));
       GenesisPair genesis = filled.buildGenesis(keys, accounts);
       GenesisFolder.create(out, genesis);

@@ -77,19 +77,4 @@ public final class GenesisRebuild {
   private boolean hasAccounts(GenesisParameters parameters) {
     return parameters.stored().map(state::hasValidatedAccounts).orElse(true);
   }
-
-  /**
-   * Returns whether this home has everything needed to build the genesis of an upgrade proposal:
-   * the Alpha and Delta parameter files, and the account lists that they refer to.
-   */
-  public boolean hasFiles(ProposalTerms terms) {
-    return readCompleteParameters(terms.alphaParams()).isPresent()
-        && readCompleteParameters(terms.deltaParams()).isPresent();
-  }
-
-  private Optional<GenesisParameters> readCompleteParameters(Cid cid) {
-    return store.read(cid) instanceof ParameterStore.Found found
-        ? GenesisParameters.CODEC.decode(found.content()).toOptional().filter(this::hasAccounts)
-        : Optional.empty();
-  }
 }

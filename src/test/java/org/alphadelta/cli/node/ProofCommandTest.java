@@ -196,7 +196,7 @@ class ProofCommandTest {
         new Block(Records.with(real.header(), "stateRoot", forged.root()), real.transactions());
     ChainHead head =
         Records.with(Records.with(CHAINS.alpha, "state", forged), "hash", block.hash());
-    JsonNode signed = json(BlockJson.of(TestChains.certify(CHAINS.alpha, block)));
+    JsonNode signed = json(BlockJson.of(TestChains.certify(CHAINS.alpha, block), false));
     JsonNode remaining = committee(LATEST, ALPHA_SPLIT.stayers());
 
     assertThat(exitCode(entry(LATEST, APPROVED), block(LATEST), block(ACTIVATION), remaining))
@@ -220,7 +220,7 @@ class ProofCommandTest {
         json(
             new StateApi.Version(head.chain(), 25, hash, head.state().root(), Optional.empty(), 2)
                 .toEntryJson(head.state().prove(ACCOUNT).orElseThrow(), true));
-    JsonNode block = json(BlockJson.of(history.block(25)));
+    JsonNode block = json(BlockJson.of(history.block(25), false));
     JsonNode first = json(ChangeProofsJson.of(head.chain(), 0, history.changes().subList(0, 1)));
     JsonNode second = json(ChangeProofsJson.of(head.chain(), 1, history.changes().subList(1, 2)));
 
@@ -234,7 +234,8 @@ class ProofCommandTest {
   /** Returns the code of the refusal, which must be the same for every order of the responses. */
   private static String verdict(Head proven, Record... more) {
     List<ObjectNode> responses =
-        Stream.concat(Stream.of(proven.entry(), BlockJson.of(proven.block())), Stream.of(more))
+        Stream.concat(
+                Stream.of(proven.entry(), BlockJson.of(proven.block(), false)), Stream.of(more))
             .map(ProofCommandTest::json)
             .toList();
     return Iterables.getOnlyElement(
@@ -251,14 +252,15 @@ class ProofCommandTest {
     CommitteeChange change = history.changes().getLast();
     return BlockJson.of(
         new CertifiedBlock(
-            new Block(change.header(), history.model().transactions()), change.certificate()));
+            new Block(change.header(), history.model().transactions()), change.certificate()),
+        false);
   }
 
   @Test
   void aChangeOrSplitAnywhereInTheFileRetiresItsSigners() {
     SignedHistory real = ALPHA.to(1, 2, 3);
     Head forged = new Head(ALPHA, 99);
-    BlockJson split = BlockJson.of(CHAINS.alphaBlocks.get(ACTIVATION - 1));
+    BlockJson split = BlockJson.of(CHAINS.alphaBlocks.get(ACTIVATION - 1), false);
 
     assertThat(verdict(forged)).isEqualTo(ProofCase.OK);
     for (Record evidence : List.of(lastChange(real), new Head(real, 11).page(0), split)) {
@@ -285,11 +287,11 @@ class ProofCommandTest {
   void aBlockBelowACheckpointPassesOnlyWithItsProof() {
     JsonNode entry = entry(LATEST, ACCOUNT);
     Head head = new Head(ALPHA.to(1, 2, 3), 99);
-    JsonNode forged = json(BlockJson.of(ALPHA.block(5)));
+    JsonNode forged = json(BlockJson.of(ALPHA.block(5), false));
     AncestorProof real = TestChains.prove(CHAINS.alphaBlocks, 5, ACTIVATION);
     BlockId other = BlockId.of(ALPHA.block(5).block().header());
 
-    assertThat(verdict(head, head.page(0), BlockJson.of(ALPHA.block(5))))
+    assertThat(verdict(head, head.page(0), BlockJson.of(ALPHA.block(5), false)))
         .isEqualTo(Trust.BEFORE_CHECKPOINT);
     assertThat(exitCode(entry, block(LATEST), block(5), proof(real))).isZero();
     assertThat(exitCode(entry, block(LATEST), block(5).without("certificate"), proof(real)))
@@ -334,7 +336,7 @@ class ProofCommandTest {
     assertThat(exitCode(entry, block(9), bare)).isEqualTo(4);
     assertThat(exitCode(entry, block(9), bare, under7)).isEqualTo(4);
     assertThat(exitCode(entry, block(9).without("certificate"))).isEqualTo(3);
-    assertThat(exitCode(entry, block(9), json(BlockJson.of(ALPHA.block(8))))).isEqualTo(3);
+    assertThat(exitCode(entry, block(9), json(BlockJson.of(ALPHA.block(8), false)))).isEqualTo(3);
   }
 
   private static ObjectNode proof(AncestorProof proof) {
@@ -344,7 +346,7 @@ class ProofCommandTest {
   @Test
   void deltaIsProvenAtAndAfterItsClosingBlock() {
     StateKey key = TestChains.accountKey(ChainKind.DELTA, Actors.v(1));
-    JsonNode closing = json(BlockJson.of(CHAINS.deltaBlocks.get(1)));
+    JsonNode closing = json(BlockJson.of(CHAINS.deltaBlocks.get(1), false));
     JsonNode later = json(BlockJson.of(CHAINS.deltaBlocks.get(2), true));
     assertThat(exitCode(entry(CLOSED_DELTA, key), closing)).isZero();
     assertThat(exitCode(entry(CHAINS.delta, key), later)).isZero();
@@ -374,7 +376,7 @@ class ProofCommandTest {
             List.of(
                 exitCode(bare(Records.with(proof, "at", NOBODY)), block(4)),
                 exitCode(bare(proof), block(ACTIVATION)),
-                exitCode(bare(proof), json(BlockJson.of(uncertified))),
+                exitCode(bare(proof), json(BlockJson.of(uncertified, false))),
                 exitCode(Pairs.successor(PAIR, 4, 1000), bare(proof), block(4))))
         .containsOnly(3);
   }
@@ -421,7 +423,7 @@ class ProofCommandTest {
                 exitCode(entry, empty),
                 exitCode(entry, block(5), entry),
                 exitCode(entry, block(5), Json.parse("{\"value\":null}")),
-                exitCode(entry, block(5), json(BlockJson.of(unsigned))),
+                exitCode(entry, block(5), json(BlockJson.of(unsigned, false))),
                 exitCode(entry, block(5), committee(5, ALPHA_SPLIT.stayers())),
                 exitCode(entry, block(5), committee(LATEST, PAIR.committee()))))
         .containsOnly(3);
@@ -500,7 +502,7 @@ class ProofCommandTest {
 
   @Test
   void theMarkOfDataAfterTheSplitCannotBeRemoved() {
-    JsonNode unmarked = json(BlockJson.of(CHAINS.alphaBlocks.getLast()));
+    JsonNode unmarked = json(BlockJson.of(CHAINS.alphaBlocks.getLast(), false));
     assertThat(exitCode(entry(LATEST, ACCOUNT), block(LATEST))).isZero();
     assertThat(exitCode(entry(LATEST, ACCOUNT), unmarked)).isEqualTo(3);
     assertThat(exitCode(entry(LATEST, ACCOUNT).without("after_split"), block(LATEST))).isEqualTo(3);

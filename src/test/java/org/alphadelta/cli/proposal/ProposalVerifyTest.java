@@ -364,14 +364,14 @@ class ProposalVerifyTest {
 
   /** Serves the header of one block with the certificate of another block at this height. */
   private void serveBlock(long height, CertifiedBlock header, CertifiedBlock certificate) {
-    BlockJson json = BlockJson.of(header);
+    BlockJson json = BlockJson.of(header, false);
     node.on(
         "GET /network/alpha/block/" + height,
         new BlockJson(
             json.hash(),
             json.header(),
             json.transactions(),
-            BlockJson.of(certificate).certificate(),
+            BlockJson.of(certificate, false).certificate(),
             json.afterSplit()));
   }
 

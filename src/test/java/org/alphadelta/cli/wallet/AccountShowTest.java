@@ -198,7 +198,7 @@ class AccountShowTest {
   }
 
   private void serve(CertifiedBlock block) {
-    node.on("GET /network/alpha/block/" + block.block().height(), BlockJson.of(block));
+    node.on("GET /network/alpha/block/" + block.block().height(), BlockJson.of(block, false));
   }
 
   /** Answers the request for {@link #OWNER} with the proof of {@code address} in this state. */

@@ -123,7 +123,7 @@ class Ed25519VectorsTest {
       KeyPair pair = KeyPair.ofSeed(Bytes.ofHex(columns[0].substring(0, 64)));
       Bytes message = Bytes.ofHex(columns[2]);
       Signature signature = pair.sign(message);
-      assertThat(pair.javaSigner().sign(message)).isEqualTo(signature);
+      assertThat(pair.signInJava(message.toArray())).isEqualTo(signature);
       assertThat(pair.publicKey().hex()).isEqualTo(columns[1]);
       assertThat(signature.bytes().hex() + message.hex()).isEqualTo(columns[3]);
       assertThat(Ed25519.verifier().verify(pair.publicKey(), message, signature)).isTrue();

@@ -64,7 +64,7 @@ class NativeEd25519Test {
       byte[] seed = SEED.clone();
       seed[0] = (byte) (i % 3);
       Bytes message = Bytes.of(new byte[i * 100]);
-      Signature expected = KeyPair.ofSeed(Bytes.of(seed)).javaSigner().sign(message);
+      Signature expected = KeyPair.ofSeed(Bytes.of(seed)).signInJava(message.toArray());
       assertThat(NativeEd25519.sign(NativeEd25519.privateKey(seed), message.toArray()))
           .map(Signature::of)
           .contains(expected);

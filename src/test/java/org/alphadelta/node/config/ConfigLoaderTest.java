@@ -309,7 +309,7 @@ class ConfigLoaderTest {
   void theReferenceFileListsExactlyTheKnownKeys() throws Exception {
     Path file = Path.of(System.getProperty("adn.basedir", "."), "conf", "adn.conf");
 
-    assertThat(Files.readString(file)).isEqualTo(ReferenceConf.render());
+    assertThat(Files.readString(file)).isEqualTo(ReferenceConf.render(ConfigKeys.ALL, Map.of()));
     assertThat(Files.readString(file).lines().filter(l -> l.matches("#?adn\\.[^ ]* =.*")))
         .extracting(l -> l.replaceAll("^#|\\s*=.*$", ""))
         .containsExactlyElementsOf(ConfigKeys.ALL.stream().map(Setting::key).toList());
@@ -317,7 +317,7 @@ class ConfigLoaderTest {
 
   @Test
   void theReferenceFileWithItsDefaultsSwitchedOnIsTheDefault() throws Exception {
-    String on = ReferenceConf.render().replaceAll("(?m)^#adn\\.", "adn.");
+    String on = ReferenceConf.render(ConfigKeys.ALL, Map.of()).replaceAll("(?m)^#adn\\.", "adn.");
     NodeConfig switchedOn = load(on.replace("adn.network =", "adn.network = testnet"));
     NodeConfig standard = load("adn.network = testnet");
 

@@ -50,6 +50,8 @@ import org.alphadelta.storage.disk.Underway;
 
 /** The facts of validator 1 of four: healthy, or with the cause of one condition. */
 public final class SampleFacts {
+  private static final HealthSnapshot.Joining JOINED =
+      new HealthSnapshot.Joining(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
   static final long NOW = 1_000_000;
   static final HealthSnapshot.SeenVotes QUIET = new HealthSnapshot.SeenVotes(0, 5_000);
 
@@ -73,7 +75,7 @@ public final class SampleFacts {
           NetworkId.TESTNET,
           Optional.of(v(1)),
           Optional.empty(),
-          HealthSnapshot.Joining.DONE,
+          JOINED,
           List.of(ALPHA),
           new HealthSnapshot.Peers(
               3,
@@ -409,8 +411,7 @@ public final class SampleFacts {
   }
 
   private static HealthSnapshot joining(String component, Object value) {
-    return with(
-        HEALTHY, "joining", with(HealthSnapshot.Joining.DONE, component, Optional.of(value)));
+    return with(HEALTHY, "joining", with(JOINED, component, Optional.of(value)));
   }
 
   private static HealthSnapshot joiner(List<PublicKey> unpinned) {

@@ -87,7 +87,7 @@ public record ProofCase(String name, Pins pins, String verdict, List<Node> nodes
       ChainKind kind = block.block().header().chain().kind();
       String path = "/network/" + kind + "/block/" + block.block().height();
       responses.put(entryPath(kind), Json.write(entry()).utf8());
-      responses.put(path, Json.write(BlockJson.of(block)).utf8());
+      responses.put(path, Json.write(BlockJson.of(block, false)).utf8());
       responses.put(path + "?canonical=true", block.canonical().hex());
       for (int from = 0; from <= changes.size(); from++) {
         responses.put(

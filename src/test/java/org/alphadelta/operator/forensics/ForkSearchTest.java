@@ -136,7 +136,8 @@ class ForkSearchTest {
     Path answers = directory.resolve("answers.json");
     Files.writeString(
         answers,
-        Json.write(BlockJson.of(history(OTHER_SIDE, FORK, height -> 0).alphaBlocks.getLast()))
+        Json.write(
+                BlockJson.of(history(OTHER_SIDE, FORK, height -> 0).alphaBlocks.getLast(), false))
             .utf8());
     assertNames(compare(home, answers));
     compare(answers).isRefused(4, "No fork");

@@ -222,7 +222,7 @@ class InheritanceTest {
 
   @Test
   void theApiShowsTheInheritedRoot() {
-    assertThat(ChainApi.BlockJson.of(heirs.alphaBlock()).header().inherited())
+    assertThat(ChainApi.BlockJson.of(heirs.alphaBlock(), false).header().inherited())
         .contains(ALPHA.root());
   }
 

@@ -38,6 +38,7 @@ import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.chain.snapshot.SnapshotFiles;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
+import org.alphadelta.storage.leveldb.LevelEngine;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -199,7 +200,8 @@ class HeaderPruningTest {
       store.prune();
       assertThat(store.files().segments().toFile().list()).hasSize(HEIGHT - PRUNED);
     }
-    try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
+    try (CheckedRecords records =
+        CheckedRecords.open(directory, LevelEngine.Tuning.PLAIN, damage -> {})) {
       // Tree records, hashes, headers, and the index by hash
       assertThat(
               Stream.of("e", "g", "h", "i")

@@ -11,6 +11,7 @@ import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.leveldb.LevelEngine;
 
 /** The states in a block store's directory, without its blocks. */
 public final class OpenState implements AutoCloseable {
@@ -23,7 +24,7 @@ public final class OpenState implements AutoCloseable {
   }
 
   OpenState(Disk disk, Path directory, Retention retention) {
-    database = CheckedRecords.open(directory, damage -> {});
+    database = CheckedRecords.open(directory, LevelEngine.Tuning.PLAIN, damage -> {});
     try {
       pages = AccountPages.open(disk, database, retention);
     } catch (RuntimeException | Error e) {
@@ -62,7 +63,7 @@ public final class OpenState implements AutoCloseable {
           });
     }
     new FileTree(new FileDisk(), folder).delete();
-    try (CheckedRecords old = CheckedRecords.open(folder, damage -> {})) {
+    try (CheckedRecords old = CheckedRecords.open(folder, LevelEngine.Tuning.PLAIN, damage -> {})) {
       old.commit(
           batch -> {
             kept.forEach((number, page) -> batch.put(AccountPages.levelDbPageKey(number), page));

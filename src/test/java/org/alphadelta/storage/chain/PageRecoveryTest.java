@@ -33,6 +33,7 @@ import org.alphadelta.storage.chain.records.Retention;
 import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.leveldb.LevelEngine;
 import org.alphadelta.storage.leveldb.LevelFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -218,7 +219,8 @@ class PageRecoveryTest {
     }
     if (keepsHead) {
       Directories.delete(lost.pages());
-      try (CheckedRecords records = CheckedRecords.open(lost.directory(), damage -> {})) {
+      try (CheckedRecords records =
+          CheckedRecords.open(lost.directory(), LevelEngine.Tuning.PLAIN, damage -> {})) {
         records.commit(batch -> batch.delete(BlockKeys.PAGE_FILES));
       }
     } else {

@@ -49,6 +49,7 @@ import org.alphadelta.storage.disk.FormatFile;
 import org.alphadelta.storage.disk.FreeSpaceCheck;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.StoreDamage;
+import org.alphadelta.storage.leveldb.LevelEngine;
 import org.iq80.leveldb.WriteBatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,7 +132,8 @@ class ConversionTest {
     assertConverts(new FileDisk(), answers);
 
     assertThat(lines).anyMatch(line -> line.contains(directory.relativize(blocks()).toString()));
-    try (CheckedRecords records = CheckedRecords.open(blocks(), damage -> {})) {
+    try (CheckedRecords records =
+        CheckedRecords.open(blocks(), LevelEngine.Tuning.PLAIN, damage -> {})) {
       // Pruning has spared the votes and the split.
       assertThat(
               Stream.of("b", "i")
@@ -195,7 +197,8 @@ class ConversionTest {
   }
 
   private void edit(UnaryOperator<WriteBatch> change) {
-    try (CheckedRecords records = CheckedRecords.open(blocks(), damage -> {})) {
+    try (CheckedRecords records =
+        CheckedRecords.open(blocks(), LevelEngine.Tuning.PLAIN, damage -> {})) {
       records.commit(change);
     }
   }
@@ -360,7 +363,8 @@ class ConversionTest {
     byte[] mark = StoredBlocks.readValue(crashed, OldKeys.UNSAVED).orElseThrow();
     ChainParameters dearer = new ChainParameters(400, 5, 8, 2, 100, 3, 2, 0, 0, 0);
     Bytes changed = Bytes.join(List.of(Bytes.copyOfRange(mark, 0, Long.BYTES), dearer.canonical()));
-    try (CheckedRecords records = CheckedRecords.open(crashed, damage -> {})) {
+    try (CheckedRecords records =
+        CheckedRecords.open(crashed, LevelEngine.Tuning.PLAIN, damage -> {})) {
       records.commit(batch -> batch.put(OldKeys.UNSAVED, changed.toArray()));
     }
 

@@ -26,6 +26,7 @@ import org.alphadelta.storage.chain.records.SampleStores;
 import org.alphadelta.storage.chain.segments.WaitingBlocks;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileTree;
+import org.alphadelta.storage.leveldb.LevelEngine;
 
 /** Gives {@link SampleStores} the layout of 0.3.0, for the cases that no recorded home has. */
 final class OldStores {
@@ -52,7 +53,8 @@ final class OldStores {
       }
       putOldIds(store, put);
     }
-    try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
+    try (CheckedRecords records =
+        CheckedRecords.open(directory, LevelEngine.Tuning.PLAIN, damage -> {})) {
       records.commit(
           batch -> {
             LongStream.rangeClosed(1, height)

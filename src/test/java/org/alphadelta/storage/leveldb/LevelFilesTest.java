@@ -39,13 +39,13 @@ class LevelFilesTest {
   @ParameterizedTest
   @EnumSource(LevelEngine.class)
   void findsNothingInADatabaseThatIsAsWritten(LevelEngine engine) throws IOException {
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
     write(engine, directory, 0, 400);
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
     write(engine, directory, 400, 800);
     assertThat(names(".sst")).isNotEmpty();
     assertThat(LevelFiles.checkBlocks(directory, entry -> {})).isEqualTo(SOUND);
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
   }
 
   @ParameterizedTest
@@ -62,7 +62,7 @@ class LevelFilesTest {
           byte[] changed = sound.clone();
           changed[bit / 8] ^= (byte) (1 << (bit % 8));
           TestFiles.overwrite(file, changed);
-          LevelFiles.Report report = LevelFiles.checkAll(directory);
+          LevelFiles.Report report = checkAll();
           assertThat(report.damages()).as(file + " bit " + bit).isNotEmpty();
           assertThat(LevelFiles.checkBlocks(directory, entry -> {}).damages())
               .as("in key order")
@@ -75,7 +75,7 @@ class LevelFilesTest {
       }
     }
     assertThat(flips).isGreaterThanOrEqualTo(480);
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
   }
 
   @ParameterizedTest
@@ -129,12 +129,12 @@ class LevelFilesTest {
     assertThat(last).isPositive();
     for (int cut = last + 1; cut < whole.length; cut += 3) {
       TestFiles.overwrite(log, Arrays.copyOf(whole, cut));
-      assertThat(LevelFiles.checkAll(directory))
+      assertThat(checkAll())
           .as("cut at " + cut)
           .isEqualTo(new LevelFiles.Report(List.of(), List.of(new LevelFiles.Torn(log, last))));
     }
     Files.write(log, Arrays.copyOf(whole, last));
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
   }
 
   @ParameterizedTest
@@ -143,7 +143,7 @@ class LevelFilesTest {
     write(engine, directory, 0, 20);
     Path log = names(".log").get(0);
     Files.write(log, new byte[70_000], StandardOpenOption.APPEND);
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
     byte[] bytes = Files.readAllBytes(log);
     bytes[bytes.length - 12_345] = 8;
     Files.write(log, bytes);
@@ -198,7 +198,7 @@ class LevelFilesTest {
         }
       }
       TestFiles.overwrite(log, changed);
-      LevelFiles.Report report = LevelFiles.checkAll(directory);
+      LevelFiles.Report report = checkAll();
       assertThat(report.damages()).as(what + " at " + at).isNotEmpty();
       assertThat(report.damages().get(0).file()).isEqualTo(log);
     }
@@ -216,9 +216,7 @@ class LevelFilesTest {
         .as("the log begins where the tables end")
         .contains("number 603, expected 601");
     Files.write(log, new byte[0]);
-    assertThat(LevelFiles.checkAll(directory))
-        .as("as a database that was just opened")
-        .isEqualTo(SOUND);
+    assertThat(checkAll()).as("as a database that was just opened").isEqualTo(SOUND);
     Files.delete(log);
     assertThat(damages().get(0).what()).contains("the file is missing");
     assertThat(LevelFiles.checkBeforeOpening(directory).damages()).hasSize(1);
@@ -247,7 +245,7 @@ class LevelFilesTest {
     Files.write(current(), olderCurrent);
     assertThat(damages()).as("an older CURRENT").isNotEmpty();
     Files.write(current(), current);
-    assertThat(LevelFiles.checkAll(directory)).isEqualTo(SOUND);
+    assertThat(checkAll()).isEqualTo(SOUND);
   }
 
   /** Writes until it is killed, each value synced, and prints how many are stored. */
@@ -287,7 +285,7 @@ class LevelFilesTest {
       } finally {
         writer.destroyForcibly().waitFor();
       }
-      LevelFiles.Report found = LevelFiles.checkAll(directory);
+      LevelFiles.Report found = checkAll();
       assertThat(found.damages()).as("round " + round).isEmpty();
       assertThat(LevelFiles.checkBeforeOpening(directory).damages()).isEmpty();
       assertThat(LevelFiles.checkTables(directory)).isEqualTo(SOUND);
@@ -312,7 +310,7 @@ class LevelFilesTest {
       try (DB db = engine.open(directory)) {
         db.put(key("key 0"), newest);
       }
-      assertThat(LevelFiles.checkAll(directory)).as(ahead + " ahead").isEqualTo(SOUND);
+      assertThat(checkAll()).as(ahead + " ahead").isEqualTo(SOUND);
       try (DB db = engine.open(directory)) {
         assertThat(db.get(key("key 0"))).as(ahead + " ahead").isEqualTo(newest);
       }
@@ -345,7 +343,7 @@ class LevelFilesTest {
         }
       }
       TestFiles.overwrite(log, torn);
-      LevelFiles.Report report = LevelFiles.checkAll(directory);
+      LevelFiles.Report report = checkAll();
       assertThat(report.damages()).as(lost + " sectors lost in round " + i).isEmpty();
       boolean nothingCame =
           last == whole.length || IntStream.range(last, torn.length).allMatch(at -> torn[at] == 0);
@@ -457,10 +455,14 @@ class LevelFilesTest {
   }
 
   private List<LevelFiles.Damage> damages() {
-    return LevelFiles.checkAll(directory).damages();
+    return checkAll().damages();
   }
 
   private static byte[] key(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  private LevelFiles.Report checkAll() {
+    return LevelFiles.checkAll(directory, (file, offset, sequence, key, value) -> {});
   }
 }

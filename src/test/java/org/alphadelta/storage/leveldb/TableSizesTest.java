@@ -33,7 +33,10 @@ class TableSizesTest {
     for (int turn = 0; turn < 2; turn++) {
       for (LevelEngine engine : List.of(LevelEngine.JAVA, LevelEngine.NATIVE)) {
         writeAndCompact(engine);
-        assertThat(LevelFiles.checkAll(directory).damages()).isEmpty();
+        assertThat(
+                LevelFiles.checkAll(directory, (file, offset, sequence, key, value) -> {})
+                    .damages())
+            .isEmpty();
       }
     }
   }

@@ -60,7 +60,7 @@ class NodeChecksTest {
   }
 
   private String block(Address proposer) {
-    JsonNode json = Json.toTree(BlockJson.of(chains.alphaBlocks.getLast()));
+    JsonNode json = Json.toTree(BlockJson.of(chains.alphaBlocks.getLast(), false));
     json.withObjectProperty("header").put("proposer", proposer.toString()).put("time_millis", TIME);
     return json.toString();
   }

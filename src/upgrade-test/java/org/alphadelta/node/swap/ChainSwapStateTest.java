@@ -124,7 +124,7 @@ class ChainSwapStateTest {
   void onlyLegalTransitionsHappen(Row row) {
     ChainSwapState state = at(WORLD, row.from());
 
-    SwapDecision decision = state.decide(question(WORLD, row.asked()));
+    SwapDecision decision = new SwapRules(state).decide(question(WORLD, row.asked()));
 
     assertThat(decision).isInstanceOf(SwapDecision.Decided.class);
     List<ChainSwapEvent> events = ((SwapDecision.Decided) decision).events();
@@ -137,11 +137,12 @@ class ChainSwapStateTest {
   void aRepeatedCommandProducesNoEvent(Row row) {
     ChainSwapState state = at(WORLD, row.from());
     SwapCommand question = question(WORLD, row.asked());
-    for (ChainSwapEvent event : ((SwapDecision.Decided) state.decide(question)).events()) {
+    for (ChainSwapEvent event :
+        ((SwapDecision.Decided) new SwapRules(state).decide(question)).events()) {
       state = state.withEvent(event);
     }
 
-    assertThat(state.decide(question)).isEqualTo(SwapDecision.nothing());
+    assertThat(new SwapRules(state).decide(question)).isEqualTo(SwapDecision.nothing());
   }
 
   @Test
@@ -179,7 +180,7 @@ class ChainSwapStateTest {
             new AlphaGenesisVerified(WORLD.proposal.id(), WORLD.targetId().alpha()));
     assertThat(at(WORLD, "activated").decide(question(WORLD, "check"), Occasion.TIME))
         .as("nothing was overcome")
-        .isEqualTo(at(WORLD, "activated").decide(question(WORLD, "check")));
+        .isEqualTo(new SwapRules(at(WORLD, "activated")).decide(question(WORLD, "check")));
   }
 
   @Test
@@ -188,13 +189,17 @@ class ChainSwapStateTest {
     SwapCommand none = new SwapCommand.KeepSupported(WORLD.sourceId(), List.of());
 
     assertThat(
-            blocked.decide(
-                new SwapCommand.KeepSupported(WORLD.sourceId(), List.of(WORLD.proposal.id()))))
+            new SwapRules(blocked)
+                .decide(
+                    new SwapCommand.KeepSupported(WORLD.sourceId(), List.of(WORLD.proposal.id()))))
         .isEqualTo(SwapDecision.nothing());
-    assertThat(blocked.decide(new SwapCommand.KeepSupported(WORLD.targetId(), List.of())))
+    assertThat(
+            new SwapRules(blocked)
+                .decide(new SwapCommand.KeepSupported(WORLD.targetId(), List.of())))
         .isEqualTo(SwapDecision.nothing());
     assertThat(decided(blocked, none)).isEqualTo(ChainSwapState.EMPTY);
-    assertThat(at(WORLD, "activated").decide(none)).isEqualTo(SwapDecision.nothing());
+    assertThat(new SwapRules(at(WORLD, "activated")).decide(none))
+        .isEqualTo(SwapDecision.nothing());
   }
 
   @Test
@@ -205,8 +210,9 @@ class ChainSwapStateTest {
             .withEvent(new Preflighted(lapsed, WORLD.sourceId(), WORLD.targetId(), 40));
 
     assertThat(
-            state.decide(
-                new SwapCommand.KeepSupported(WORLD.sourceId(), List.of(WORLD.proposal.id()))))
+            new SwapRules(state)
+                .decide(
+                    new SwapCommand.KeepSupported(WORLD.sourceId(), List.of(WORLD.proposal.id()))))
         .isEqualTo(SwapDecision.of(new ChainSwapEvent.Dropped(lapsed)));
   }
 
@@ -217,8 +223,10 @@ class ChainSwapStateTest {
         Obstacles.ofMissingParameters(ChainKind.DELTA, WORLD.proposal.terms().deltaParams());
 
     SwapDecision decision =
-        state.decide(
-            new SwapCommand.CheckGenesis(WORLD.proposal.id(), new RebuiltPair.Obstructed(other)));
+        new SwapRules(state)
+            .decide(
+                new SwapCommand.CheckGenesis(
+                    WORLD.proposal.id(), new RebuiltPair.Obstructed(other)));
 
     assertThat(((SwapDecision.Decided) decision).events()).hasSize(1);
   }
@@ -226,8 +234,8 @@ class ChainSwapStateTest {
   @Test
   void whoDidNotVoteYesIsNotMoved() {
     SwapDecision decision =
-        ChainSwapState.EMPTY.decide(
-            activate(WORLD, WORLD.certificate, Optional.of(WORLD.key(4).publicKey())));
+        new SwapRules(ChainSwapState.EMPTY)
+            .decide(activate(WORLD, WORLD.certificate, Optional.of(WORLD.key(4).publicKey())));
 
     assertThat(decision)
         .isEqualTo(
@@ -236,7 +244,9 @@ class ChainSwapStateTest {
 
   @Test
   void aNodeWithoutAKeyStaysOnTheSourceChain() {
-    assertThat(ChainSwapState.EMPTY.decide(activate(WORLD, WORLD.certificate, Optional.empty())))
+    assertThat(
+            new SwapRules(ChainSwapState.EMPTY)
+                .decide(activate(WORLD, WORLD.certificate, Optional.empty())))
         .isEqualTo(
             SwapDecision.noOwnYes("a node without a validator key", WORLD.certificate.proposal()));
   }
@@ -248,7 +258,7 @@ class ChainSwapStateTest {
 
     SwapCommand.Activate activate = activate(WORLD, bad, Optional.of(WORLD.key(1).publicKey()));
 
-    assertThat(rejection(ChainSwapState.EMPTY.decide(activate)))
+    assertThat(rejection(new SwapRules(ChainSwapState.EMPTY).decide(activate)))
         .isEqualTo(((UpgradeVerdict.Refused) activate.verdict()).rejection());
   }
 
@@ -258,7 +268,8 @@ class ChainSwapStateTest {
     ChainSwapState state = at(WORLD, "alpha-started");
 
     SwapDecision decision =
-        state.decide(activate(WORLD, other.certificate, Optional.of(WORLD.key(1).publicKey())));
+        new SwapRules(state)
+            .decide(activate(WORLD, other.certificate, Optional.of(WORLD.key(1).publicKey())));
 
     assertThat(decision)
         .isEqualTo(new SwapDecision.Contradicted(WORLD.certificate, other.certificate));
@@ -285,12 +296,15 @@ class ChainSwapStateTest {
   void handsOverOnlyAfterTheOldDeltaIsClosed() {
     ChainSwapState state = at(MAINNET, "alpha-genesis-verified");
     assertThat(state.findUpgradeReadyForNextStep()).isEmpty();
-    assertThat(state.decide(question(MAINNET, "place"))).isEqualTo(SwapDecision.nothing());
+    assertThat(new SwapRules(state).decide(question(MAINNET, "place")))
+        .isEqualTo(SwapDecision.nothing());
 
     state = decided(state, question(MAINNET, "close source"));
 
     assertThat(state.findUpgradeReadyForNextStep()).isPresent();
-    assertThat(((SwapDecision.Decided) state.decide(question(MAINNET, "place"))).events())
+    assertThat(
+            ((SwapDecision.Decided) new SwapRules(state).decide(question(MAINNET, "place")))
+                .events())
         .hasOnlyElementsOfType(HandedOver.class)
         .hasSize(1);
     state = decided(state, question(MAINNET, "place"));
@@ -314,7 +328,8 @@ class ChainSwapStateTest {
 
   private static ChainSwapState decided(ChainSwapState state, SwapCommand command) {
     ChainSwapState after = state;
-    for (ChainSwapEvent event : ((SwapDecision.Decided) state.decide(command)).events()) {
+    for (ChainSwapEvent event :
+        ((SwapDecision.Decided) new SwapRules(state).decide(command)).events()) {
       after = after.withEvent(event);
     }
     return after;

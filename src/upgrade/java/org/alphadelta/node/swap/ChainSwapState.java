@@ -181,15 +181,8 @@ public final class ChainSwapState {
 
   /**
    * Decides which journal events a command produces, or refuses the command. Repeating a command
-   * produces no further events.
-   */
-  public SwapDecision decide(SwapCommand command) {
-    return new SwapRules(this).decide(command);
-  }
-
-  /**
-   * Like {@link #decide(SwapCommand)}, but if the command unblocks a blocked upgrade, the events
-   * start with {@link Resumed}. {@code occasion} says what triggered the retry.
+   * produces no further events. If the command unblocks a blocked upgrade, the events start with
+   * {@link Resumed}. {@code occasion} says what triggered the retry.
    */
   public SwapDecision decide(SwapCommand command, Occasion occasion) {
     SwapRules rules = new SwapRules(this);

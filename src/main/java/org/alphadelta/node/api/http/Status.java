@@ -1,7 +1,5 @@
 package org.alphadelta.node.api.http;
 
-import java.util.stream.Stream;
-
 /** HTTP status codes in use (RFC 9110). */
 public enum Status {
   OK(200, "OK"),
@@ -32,10 +30,6 @@ public enum Status {
   Status(int code, String title) {
     this.code = code;
     this.title = title;
-  }
-
-  static Status of(int code) {
-    return Stream.of(values()).filter(one -> one.code == code).findFirst().orElse(UNEXPECTED);
   }
 
   /** Returns whether the same request may succeed a moment later. */

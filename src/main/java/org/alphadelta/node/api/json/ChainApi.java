@@ -163,10 +163,6 @@ public interface ChainApi {
       List<TransactionJson> transactions,
       @JsonInclude(NON_ABSENT) Optional<CommitJson> certificate,
       @JsonInclude(NON_ABSENT) Optional<Boolean> afterSplit) {
-    /** Returns the JSON of a block that counts. */
-    public static BlockJson of(CertifiedBlock certified) {
-      return of(certified, false);
-    }
 
     public static BlockJson of(CertifiedBlock certified, boolean afterSplit) {
       return of(CommittedBlock.of(certified), afterSplit);

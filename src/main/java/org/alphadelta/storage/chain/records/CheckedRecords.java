@@ -61,10 +61,6 @@ public final class CheckedRecords implements AutoCloseable {
    *
    * @param found receives each damage that a read finds, on the reading thread, before it is thrown
    */
-  public static CheckedRecords open(Path directory, Consumer<StoreDamage> found) {
-    return open(directory, LevelEngine.Tuning.PLAIN, found);
-  }
-
   public static CheckedRecords open(
       Path directory, LevelEngine.Tuning tuning, Consumer<StoreDamage> found) {
     return new CheckedRecords(LevelDatabase.open(directory, tuning), found);

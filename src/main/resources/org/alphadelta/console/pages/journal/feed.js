@@ -107,12 +107,6 @@ export class Feed {
     }
   }
 
-  /** Forgets the place in the journal, so that the page must be loaded again. */
-  unload() {
-    this.newer = null;
-    this.#waiting = [];
-  }
-
   #beginAgain(progress) {
     this.hadGap = true;
     this.#waiting = [];

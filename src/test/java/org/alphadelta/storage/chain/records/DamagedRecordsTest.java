@@ -222,7 +222,8 @@ class DamagedRecordsTest {
   @EnumSource(LevelEngine.class)
   void aWriterMayReuseItsArrays(LevelEngine engine) {
     use(engine);
-    try (CheckedRecords records = CheckedRecords.open(directory, reported::add)) {
+    try (CheckedRecords records =
+        CheckedRecords.open(directory, LevelEngine.Tuning.PLAIN, reported::add)) {
       byte[] key = BlockKeys.block(1);
       byte[] value = {1, 2, 3};
       records.commit(batch -> batch.put(key, value));
@@ -278,7 +279,8 @@ class DamagedRecordsTest {
   @Test
   void aReaderSeesNoDamageWhileTheJavaEngineCompacts() {
     use(LevelEngine.JAVA);
-    try (CheckedRecords records = CheckedRecords.open(directory, reported::add)) {
+    try (CheckedRecords records =
+        CheckedRecords.open(directory, LevelEngine.Tuning.PLAIN, reported::add)) {
       byte[] uncached = BlockKeys.header(1);
       records.commit(
           batch ->

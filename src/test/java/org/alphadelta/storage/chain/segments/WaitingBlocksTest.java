@@ -21,6 +21,7 @@ import org.alphadelta.storage.disk.Disk;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.StoreDamage;
 import org.alphadelta.storage.leveldb.LevelDatabase;
+import org.alphadelta.storage.leveldb.LevelEngine;
 import org.alphadelta.storage.leveldb.LevelEntries;
 import org.alphadelta.storage.leveldb.LevelFiles;
 import org.alphadelta.storage.leveldb.LevelLog;
@@ -61,7 +62,8 @@ class WaitingBlocksTest {
     try (LevelBlockStore store = LevelBlockStore.open(directory)) {
       SampleStores.grow(store, 4, 1);
     }
-    try (CheckedRecords records = CheckedRecords.open(directory, damage -> {})) {
+    try (CheckedRecords records =
+        CheckedRecords.open(directory, LevelEngine.Tuning.PLAIN, damage -> {})) {
       byte[] other = records.get(WaitingBlocks.key(2)).orElseThrow();
       records.commit(batch -> batch.put(WaitingBlocks.key(3), other));
     }
