@@ -70,11 +70,8 @@ public record LeftChains(Disk disk, HomeLayout home) {
   public StoreDamage withDropAdvice(StoreDamage damage) {
     try {
       if (blockDirectoriesOfLeftChains().stream().anyMatch(damage.file()::startsWith)) {
-        return new StoreDamage(
-            damage.file(),
-            damage.offset(),
-            damage.what()
-                + ". The node has left these chains, so 'adn block drop' can delete them");
+        return damage.withAdvice(
+            ". The node has left these chains, so 'adn block drop' can delete them");
       }
     } catch (StoreDamage unreadablePointer) {
       // Nothing says which chains are left.

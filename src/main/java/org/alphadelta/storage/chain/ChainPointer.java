@@ -9,7 +9,6 @@ import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.storage.disk.AtomicFile;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.StoreDamage;
 
@@ -43,14 +42,7 @@ public final class ChainPointer {
 
   /** Like {@link #read}, but empty for a damaged file too. The next start repairs that. */
   public Optional<GenesisPairId> readIfIntact() {
-    try {
-      return read();
-    } catch (StoreDamage damage) {
-      return Optional.empty();
-    } catch (DiskFailure failure) {
-      var unused = StoreDamage.of(failure); // It throws the failure unless that is damage.
-      return Optional.empty();
-    }
+    return StoreDamage.readOr(this::read, damage -> Optional.empty());
   }
 
   /**

@@ -88,12 +88,7 @@ public record IndexFiles(Disk disk, Path store) {
     folder.load(run -> Optional.ofNullable(origins.get(run.last())), true);
     return damages.stream()
         .filter(damage -> disk.exists(damage.file()))
-        .map(
-            damage ->
-                new StoreDamage(
-                    damage.file(),
-                    damage.offset(),
-                    damage.what() + "; delete this file, and the node builds it again"))
+        .map(damage -> damage.withAdvice("; delete this file, and the node builds it again"))
         .toList();
   }
 

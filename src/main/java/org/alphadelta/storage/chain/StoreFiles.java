@@ -15,7 +15,6 @@ import org.alphadelta.storage.chain.PageList.PageFile;
 import org.alphadelta.storage.chain.segments.SegmentFile;
 import org.alphadelta.storage.chain.segments.Segments;
 import org.alphadelta.storage.disk.ClosedFile;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileCopy;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
@@ -73,7 +72,9 @@ public record StoreFiles(Path directory) {
       damages.addAll(asDamages(StoredSegments.checkFraming(directory)));
     }
     if (damages.isEmpty()) {
-      damages.addAll(asDamages(findPageDamage()));
+      StoreDamage.findIn(this::requireOpenablePages)
+          .map(LevelFiles.Damage::of)
+          .ifPresent(damages::add);
     }
     return new LevelFiles.Report(damages, report.torn());
   }
@@ -105,9 +106,7 @@ public record StoreFiles(Path directory) {
   }
 
   private static List<LevelFiles.Damage> asDamages(List<StoreDamage> found) {
-    return found.stream()
-        .map(one -> new LevelFiles.Damage(one.file(), one.offset(), one.what()))
-        .toList();
+    return found.stream().map(LevelFiles.Damage::of).toList();
   }
 
   /**
@@ -173,17 +172,6 @@ public record StoreFiles(Path directory) {
   public void requireOpenablePages() {
     try (StoredPages pages = new StoredPages(this)) {
       pages.requireOpenable();
-    }
-  }
-
-  private List<StoreDamage> findPageDamage() {
-    try {
-      requireOpenablePages();
-      return List.of();
-    } catch (StoreDamage damage) {
-      return List.of(damage);
-    } catch (DiskFailure failure) {
-      return List.of(StoreDamage.of(failure));
     }
   }
 }

@@ -16,7 +16,6 @@ import org.alphadelta.protocol.ledger.tree.StateNode.Stored;
 import org.alphadelta.storage.chain.PageList.PageFile;
 import org.alphadelta.storage.chain.records.BlockKeys;
 import org.alphadelta.storage.chain.records.CheckedRecords;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.FileStatus;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -121,22 +120,21 @@ public final class StoredPages implements AutoCloseable {
   static List<LevelFiles.Damage> audit(StoreFiles store, Predicate<Path> isSkipped) {
     List<LevelFiles.Damage> damages = new ArrayList<>();
     for (PageFile file : readPageList(store).orElse(PageList.EMPTY).files()) {
-      try (PageFiles files = new PageFiles(ReadOnlyDisk.unbuffered(), store.pages())) {
-        Underway.reportProgress();
-        if (!isSkipped.test(files.path(file))) {
-          files.verify(file);
-        }
-      } catch (StoreDamage | DiskFailure failure) {
-        StoreDamage damage =
-            failure instanceof DiskFailure unreadable
-                ? StoreDamage.of(unreadable)
-                : (StoreDamage) failure;
-        if (isListed(store, file)) {
-          damages.add(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
-        }
-      }
+      StoreDamage.findIn(() -> verifyUnlessSkipped(store, file, isSkipped))
+          .filter(damage -> isListed(store, file))
+          .ifPresent(damage -> damages.add(LevelFiles.Damage.of(damage)));
     }
     return damages;
+  }
+
+  private static void verifyUnlessSkipped(
+      StoreFiles store, PageFile file, Predicate<Path> isSkipped) {
+    try (PageFiles files = new PageFiles(ReadOnlyDisk.unbuffered(), store.pages())) {
+      Underway.reportProgress();
+      if (!isSkipped.test(files.path(file))) {
+        files.verify(file);
+      }
+    }
   }
 
   private static boolean isListed(StoreFiles store, PageFile file) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.alphadelta.storage.chain.HomeView;
@@ -63,7 +62,9 @@ public record AnyStore(StoreFiles files) {
       torn.addAll(pages.torn());
     }
     if (damages.isEmpty()) {
-      findDamage(() -> requireConvertible(hasOldPages)).ifPresent(damages::add);
+      StoreDamage.findIn(() -> requireConvertible(hasOldPages))
+          .map(LevelFiles.Damage::of)
+          .ifPresent(damages::add);
     }
     return new LevelFiles.Report(damages, torn);
   }
@@ -74,19 +75,6 @@ public record AnyStore(StoreFiles files) {
       new OldPages(files).requireComplete();
     } else {
       files.requireOpenablePages();
-    }
-  }
-
-  private static Optional<LevelFiles.Damage> findDamage(Runnable check) {
-    try {
-      check.run();
-      return Optional.empty();
-    } catch (StoreDamage | DiskFailure failure) {
-      StoreDamage damage =
-          failure instanceof DiskFailure unreadable
-              ? StoreDamage.of(unreadable)
-              : (StoreDamage) failure;
-      return Optional.of(new LevelFiles.Damage(damage.file(), damage.offset(), damage.what()));
     }
   }
 
@@ -125,7 +113,7 @@ public record AnyStore(StoreFiles files) {
 
   private boolean hasMatchingPages() {
     return !hasOldPages()
-        || findDamage(() -> new OldPages(files).requireMatchingBlocks()).isEmpty();
+        || StoreDamage.findIn(() -> new OldPages(files).requireMatchingBlocks()).isEmpty();
   }
 
   /**

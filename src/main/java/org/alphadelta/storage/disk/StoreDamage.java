@@ -1,6 +1,9 @@
 package org.alphadelta.storage.disk;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.alphadelta.core.PublicText;
 import org.alphadelta.core.UnsafeState;
 
@@ -35,9 +38,37 @@ public final class StoreDamage extends UnsafeState {
     return new StoreDamage(failure.file(), 0, "the file cannot be read: " + failure.reason());
   }
 
+  /**
+   * Runs a check, and returns the damage that it throws. A failed read counts as in {@link #of}.
+   */
+  public static Optional<StoreDamage> findIn(Runnable check) {
+    return readOr(
+        () -> {
+          check.run();
+          return Optional.empty();
+        },
+        Optional::of);
+  }
+
+  /** Like {@link #findIn}, for a read whose result {@code ifDamaged} replaces. */
+  public static <T> T readOr(Supplier<T> reading, Function<StoreDamage, T> ifDamaged) {
+    try {
+      return reading.get();
+    } catch (StoreDamage damage) {
+      return ifDamaged.apply(damage);
+    } catch (DiskFailure failure) {
+      return ifDamaged.apply(of(failure));
+    }
+  }
+
   @Override
   public PublicText kind() {
     return PublicText.of("a file of the home is damaged");
+  }
+
+  /** Returns this damage with more text at the end of its message. */
+  public StoreDamage withAdvice(String ending) {
+    return new StoreDamage(file, offset, what + ending);
   }
 
   public Path file() {

@@ -58,7 +58,11 @@ public final class LevelFiles {
   }
 
   /** A position at which a file differs from what was written. */
-  public record Damage(Path file, long offset, String what) {}
+  public record Damage(Path file, long offset, String what) {
+    public static Damage of(StoreDamage damage) {
+      return new Damage(damage.file(), damage.offset(), damage.what());
+    }
+  }
 
   /** An incomplete write that starts at {@code offset}. It was never acknowledged as stored. */
   public record Torn(Path file, long offset) {}
@@ -98,9 +102,9 @@ public final class LevelFiles {
   }
 
   /**
-   * Like {@link #checkAll(Path, Entries)}, but checks only the size of the tables that hold nothing
-   * but keys of {@code skipped}. The tables of a level do not overlap, so the work does not grow
-   * with the number of those keys. The keys must have been written in ascending order.
+   * Like {@link #checkAll}, but checks only the size of the tables that hold nothing but keys of
+   * {@code skipped}. The tables of a level do not overlap, so the work does not grow with the
+   * number of those keys. The keys must have been written in ascending order.
    */
   public static Report checkExceptRange(
       Path directory, LevelEntries.Range skipped, Entries entries) {
@@ -111,16 +115,11 @@ public final class LevelFiles {
   /**
    * Verifies every byte of a block store, and passes on its entries in the order of {@link
    * LevelEntries}. A peer may have put bytes into a block that look like LevelDB records. Unlike
-   * {@link #checkAll(Path)}, this method does not mistake such bytes for real records.
+   * {@link #checkAll}, this method does not mistake such bytes for real records.
    */
   public static Report checkBlocks(Path directory, Consumer<LevelEntries.Entry> sorted) {
     LevelFiles checked = new LevelFiles(directory, LevelLog.Content.OF_PEERS, Optional.of(IGNORE));
     return checked.runChecks(live -> checked.checkInKeyOrder(live, sorted));
-  }
-
-  /** Like {@link #checkAll(Path, Entries)}, without visiting the entries. */
-  public static Report checkAll(Path directory) {
-    return checkAll(directory, IGNORE);
   }
 
   /**

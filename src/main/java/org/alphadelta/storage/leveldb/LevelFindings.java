@@ -27,8 +27,7 @@ final class LevelFindings {
   }
 
   void addReadFailure(DiskFailure failure) {
-    StoreDamage damage = StoreDamage.of(failure);
-    addDamage(damage.file(), 0, damage.what());
+    damages.add(LevelFiles.Damage.of(StoreDamage.of(failure)));
   }
 
   /**

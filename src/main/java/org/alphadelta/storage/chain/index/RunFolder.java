@@ -86,16 +86,12 @@ public final class RunFolder {
 
   private boolean verify(RunFile run, boolean everyPage) {
     try {
-      run.verify(everyPage);
-      return true;
-    } catch (StoreDamage damage) {
-      found.accept(damage);
-    } catch (DiskFailure failure) {
-      found.accept(StoreDamage.of(failure));
+      Optional<StoreDamage> damage = StoreDamage.findIn(() -> run.verify(everyPage));
+      damage.ifPresent(found);
+      return damage.isEmpty();
     } finally {
       releaseOpenFiles();
     }
-    return false;
   }
 
   List<IndexRun> runs() {
