@@ -141,7 +141,7 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
     HomeLayout layout = node.home();
     try (HomeLock lock = HomeFiles.lock(node.home())) {
       List<Signer> pairs = HomeFiles.readValidatorKeys(node).all();
-      requireMovableState(layout);
+      SigningFolder.requireUndamaged(new SigningFolder(layout).readEntriesAndMissingStates());
       var state =
           new HomeSigning(home.disk(), layout, pairs.stream().map(Signer::publicKey).toList());
       state.requireMaySign();
@@ -205,13 +205,5 @@ public record SignerCreation(SignerHome home, OperatorShell shell) {
       }
     }
     new FileTree(disk, files.first()).delete();
-  }
-
-  private static void requireMovableState(HomeLayout layout) {
-    for (SigningFolder.Entry entry : new SigningFolder(layout).readEntriesAndMissingStates()) {
-      if (entry instanceof SigningFolder.Damaged damaged) {
-        throw damaged.damage();
-      }
-    }
   }
 }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.chain.ChainKind;
@@ -26,7 +25,6 @@ import org.alphadelta.protocol.ledger.block.CommittedBlock;
 import org.alphadelta.storage.chain.StoredBlocks;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.DiskFile;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
@@ -137,13 +135,7 @@ public final class SigningCheck {
   }
 
   private void runAndReportDamage(Runnable reading) {
-    try {
-      reading.run();
-    } catch (StoreDamage damage) {
-      found.accept(damage);
-    } catch (DiskFailure failure) {
-      found.accept(StoreDamage.of(failure));
-    }
+    StoreDamage.findIn(reading).ifPresent(found);
   }
 
   /**
@@ -218,13 +210,9 @@ public final class SigningCheck {
                 .findFirst()
                 .ifPresent(
                     vote -> {
-                      throw new StoreDamage(
-                          home.signState(record.chain(), record.validator()),
-                          0,
-                          lenientFormat(
-                              "the signing state ends at %s, but block %s holds a later or"
-                                  + " different signature of this key; was an older copy restored?",
-                              record.watermark(), newest));
+                      throw olderCopyError(
+                          record,
+                          "block " + newest + " holds a later or different signature of this key");
                     });
       }
     }
@@ -262,36 +250,9 @@ public final class SigningCheck {
         && StoredBlocks.readSplit(blocks).isPresent();
   }
 
+  /** Compares a log with the signing states, and both with the block store. */
   private void checkLogAndBlocks(Path path, Path blocks, List<SignRecord> states) {
-    checkLog(
-        path,
-        states,
-        (height, count) -> {
-          long begun =
-              statesWithSignature(states).stream()
-                  .map(record -> record.watermark().height())
-                  .reduce(height, Math::max);
-          long stored = begun > 1 ? StoredBlocks.readHeight(blocks) : 0;
-          if (begun > stored + 1 && hasAllBlocksOfLeftChain(states, blocks)) {
-            return;
-          }
-          requireNoLostBlocks(blocks, stored, begun);
-          statesWithSignature(states).stream()
-              .filter(record -> record.watermark().height() > stored)
-              .forEach(record -> requireAllMessagesLogged(path, record, height, count));
-        });
-  }
-
-  private static List<SignRecord> statesWithSignature(List<SignRecord> states) {
-    return states.stream().filter(record -> record.last().isPresent()).toList();
-  }
-
-  /**
-   * Compares a log with the signing states. {@code then} gets its height and its number of own
-   * messages.
-   */
-  private void checkLog(Path path, List<SignRecord> states, BiConsumer<Long, Long> then) {
-    List<SignRecord> signed = statesWithSignature(states);
+    List<SignRecord> signed = states.stream().filter(record -> record.last().isPresent()).toList();
     if (isEmpty(path)) {
       signed.forEach(record -> found.accept(missingLogError(path, record)));
       return;
@@ -303,7 +264,18 @@ public final class SigningCheck {
       long count = readOwnMessages(log, own);
       signed.forEach(record -> requireOwnSignatures(path, record, own));
       signed.forEach(record -> requireStateCoversLog(record, own));
-      then.accept(log.height(), count);
+      long begun =
+          signed.stream()
+              .map(record -> record.watermark().height())
+              .reduce(log.height(), Math::max);
+      long stored = begun > 1 ? StoredBlocks.readHeight(blocks) : 0;
+      if (begun > stored + 1 && hasAllBlocksOfLeftChain(states, blocks)) {
+        return;
+      }
+      requireNoLostBlocks(blocks, stored, begun);
+      signed.stream()
+          .filter(record -> record.watermark().height() > stored)
+          .forEach(record -> requireAllMessagesLogged(path, record, log.height(), count));
     } catch (IOException e) {
       throw new StoreDamage(path, 0, String.valueOf(e.getMessage()));
     } finally {
@@ -366,14 +338,17 @@ public final class SigningCheck {
         .findFirst()
         .ifPresent(
             position -> {
-              throw new StoreDamage(
-                  home.signState(record.chain(), record.validator()),
-                  0,
-                  lenientFormat(
-                      "the signing state ends at %s, but the consensus log holds a signature at"
-                          + " %s; was an older copy restored?",
-                      record.watermark(), position));
+              throw olderCopyError(record, "the consensus log holds a signature at " + position);
             });
+  }
+
+  private StoreDamage olderCopyError(SignRecord record, String proof) {
+    return new StoreDamage(
+        home.signState(record.chain(), record.validator()),
+        0,
+        lenientFormat(
+            "the signing state ends at %s, but %s; was an older copy restored?",
+            record.watermark(), proof));
   }
 
   /**

@@ -17,7 +17,6 @@ import org.alphadelta.protocol.genesis.SignedAttestation;
 import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.CheckedFile;
 import org.alphadelta.storage.disk.Disk;
-import org.alphadelta.storage.disk.DiskFailure;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.SlotFile;
@@ -53,20 +52,17 @@ public final class SigningFolder {
   public record Attested(Path path, SignedAttestation attestation) implements Entry {}
 
   /** A file that is unreadable or has the wrong content. A node refuses to start with it. */
-  public record Damaged(Path path, long offset, String what) implements Entry {
-    static Damaged of(StoreDamage damage) {
-      return new Damaged(damage.file(), damage.offset(), damage.what());
-    }
-
-    public StoreDamage damage() {
-      return new StoreDamage(path, offset, what);
+  public record Damaged(StoreDamage damage) implements Entry {
+    @Override
+    public Path path() {
+      return damage.file();
     }
 
     /**
      * Describes the damage in one line: the file's path, the byte offset and what is wrong there.
      */
     public String reason() {
-      return String.valueOf(damage().getMessage());
+      return String.valueOf(damage.getMessage());
     }
   }
 
@@ -75,9 +71,9 @@ public final class SigningFolder {
     for (String name : disk.list(home.signing())) {
       Path path = home.signing().resolve(name);
       if (name.endsWith(STATE)) {
-        entries.add(readWithRetries(path, () -> readState(path)));
+        entries.add(readWithRetries(() -> readState(path)));
       } else if (name.endsWith(SLOT)) {
-        entries.add(readWithRetries(path, () -> readAttestation(path)));
+        entries.add(readWithRetries(() -> readAttestation(path)));
       }
     }
     return List.copyOf(entries);
@@ -89,15 +85,24 @@ public final class SigningFolder {
    * @throws StoreDamage if a signing state or an attestation is damaged
    */
   public List<SignRecord> readStates() {
-    List<SignRecord> states = new ArrayList<>();
-    for (Entry entry : readEntries()) {
-      switch (entry) {
-        case State state -> states.add(state.record());
-        case Attested attested -> {}
-        case Damaged damaged -> throw damaged.damage();
+    return statesIn(requireUndamaged(readEntries()));
+  }
+
+  /** Returns the entries, or throws the first damage among them. */
+  public static List<Entry> requireUndamaged(List<Entry> entries) {
+    for (Entry entry : entries) {
+      if (entry instanceof Damaged(StoreDamage damage)) {
+        throw damage;
       }
     }
-    return states;
+    return entries;
+  }
+
+  public static List<SignRecord> statesIn(List<Entry> entries) {
+    return entries.stream()
+        .filter(State.class::isInstance)
+        .map(entry -> ((State) entry).record())
+        .toList();
   }
 
   /** Like {@link #readStates}, without those of any other validator that the home has had. */
@@ -115,14 +120,10 @@ public final class SigningFolder {
    * Damaged} entry for each current chain that has no signing state. A home without a validator key
    * needs none, so its list is empty.
    */
-  public List<? extends Entry> findMissingStates() {
-    try {
-      return new ChainPointer(disk, home).read().map(this::findMissingStates).orElse(List.of());
-    } catch (StoreDamage damage) {
-      return List.of(Damaged.of(damage));
-    } catch (DiskFailure unreadable) {
-      return List.of(Damaged.of(StoreDamage.of(unreadable)));
-    }
+  public List<Damaged> findMissingStates() {
+    return StoreDamage.readOr(
+        () -> new ChainPointer(disk, home).read().map(this::findMissingStates).orElse(List.of()),
+        damage -> List.of(new Damaged(damage)));
   }
 
   /**
@@ -152,28 +153,24 @@ public final class SigningFolder {
       if (!exists) {
         lacking.add(
             new Damaged(
-                path,
-                0,
-                "the signing state is missing for "
-                    + chain
-                    + ", which this home runs; see docs/monitoring/damage.md"));
+                new StoreDamage(
+                    path,
+                    0,
+                    "the signing state is missing for "
+                        + chain
+                        + ", which this home runs; see docs/monitoring/damage.md")));
       }
     }
     return List.copyOf(lacking);
   }
 
-  private static Entry readWithRetries(Path path, Supplier<Entry> reading) {
-    Entry read = new Damaged(path, 0, "");
-    for (int attempt = 0; attempt < ATTEMPTS && read instanceof Damaged; attempt++) {
-      try {
-        read = reading.get();
-      } catch (StoreDamage damage) {
-        read = Damaged.of(damage);
-      } catch (DiskFailure unreadable) {
-        read = Damaged.of(StoreDamage.of(unreadable));
+  private static Entry readWithRetries(Supplier<Entry> reading) {
+    for (int attempt = 1; ; attempt++) {
+      Entry read = StoreDamage.readOr(reading, Damaged::new);
+      if (!(read instanceof Damaged) || attempt == ATTEMPTS) {
+        return read;
       }
     }
-    return read;
   }
 
   private Entry readState(Path path) {
@@ -200,7 +197,8 @@ public final class SigningFolder {
   }
 
   private static Entry misplacedEntry(Path path, Path expected) {
-    return new Damaged(path, 0, "the file's content belongs in " + expected.getFileName());
+    return new Damaged(
+        new StoreDamage(path, 0, "the file's content belongs in " + expected.getFileName()));
   }
 
   private static StoreDamage deletedFileError(Path path) {
