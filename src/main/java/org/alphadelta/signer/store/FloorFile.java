@@ -66,12 +66,8 @@ final class FloorFile {
 
   private Optional<Content> readNewest() {
     return Stream.of(path(0), path(1))
-        .map(path -> new CheckedFile(new ReadOnlyDisk(), path, MAX_BYTES).read())
-        .flatMap(
-            reading ->
-                reading instanceof CheckedFile.Content(Bytes bytes)
-                    ? Content.CODEC.decode(bytes).toOptional().stream()
-                    : Stream.empty())
+        .map(path -> new CheckedFile(new ReadOnlyDisk(), path, MAX_BYTES))
+        .flatMap(file -> file.readIfIntact(Content.CODEC).stream())
         .max(Comparator.comparingLong(Content::sequence));
   }
 

@@ -3,7 +3,6 @@ package org.alphadelta.signer.store;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.codec.Canonical;
 import org.alphadelta.core.codec.Codec;
@@ -32,9 +31,7 @@ public record HashedFiles<T extends Canonical>(SignerHome home, String folder, C
 
   public Optional<T> read(Hash id) {
     try {
-      return file(new ReadOnlyDisk(), id).read() instanceof CheckedFile.Content(Bytes bytes)
-          ? codec.decode(bytes).toOptional()
-          : Optional.empty();
+      return file(new ReadOnlyDisk(), id).readIfIntact(codec);
     } catch (DiskFailure failure) {
       if (has(id)) {
         throw failure;

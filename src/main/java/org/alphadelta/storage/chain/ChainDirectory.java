@@ -4,8 +4,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.GenesisPairId;
 import org.alphadelta.core.codec.Decoded;
@@ -100,12 +98,8 @@ public final class ChainDirectory {
   /** Returns the pairs in this home whose blocks were dropped, except those with a damaged mark. */
   public static List<GenesisPairId> readDroppedPairs(Disk disk, HomeLayout home) {
     return home.pairNames(disk).stream()
-        .flatMap(
-            name ->
-                new CheckedFile(disk, home.droppedMarker(name), LIMIT).read()
-                        instanceof CheckedFile.Content(Bytes content)
-                    ? GenesisPairId.CODEC.decode(content).toOptional().stream()
-                    : Stream.empty())
+        .map(name -> new CheckedFile(disk, home.droppedMarker(name), LIMIT))
+        .flatMap(marker -> marker.readIfIntact(GenesisPairId.CODEC).stream())
         .toList();
   }
 

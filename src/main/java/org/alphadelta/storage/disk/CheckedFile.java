@@ -78,6 +78,16 @@ public record CheckedFile(Disk disk, Path path, int limit) {
         .map(bytes -> codec.decode(bytes).orThrow(why -> new StoreDamage(path, 0, why.sentence())));
   }
 
+  /** Returns the content, or empty if the file is missing or damaged. */
+  public Optional<Bytes> readIfIntact() {
+    return read() instanceof Content(Bytes bytes) ? Optional.of(bytes) : Optional.empty();
+  }
+
+  /** Like {@link #readIfIntact()}, and decodes the content. A malformed value is damage too. */
+  public <T> Optional<T> readIfIntact(Codec<T> codec) {
+    return readIfIntact().flatMap(bytes -> codec.decode(bytes).toOptional());
+  }
+
   private static Optional<String> checkHeader(DiskFile file, int found) {
     ByteBuffer header = ByteBuffer.wrap(file.read(0, HEADER).toArray());
     int mark = header.getInt();

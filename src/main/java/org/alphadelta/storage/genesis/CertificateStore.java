@@ -92,14 +92,9 @@ public final class CertificateStore {
   }
 
   private UpgradeCertificate read(Path path) {
-    return switch (file(path).read()) {
-      case CheckedFile.Absent absent -> throw new DiskFailure("read", path, "no such file");
-      case CheckedFile.Damaged damaged -> throw new StoreDamage(path, 0, damaged.reason());
-      case CheckedFile.Content content ->
-          UpgradeCertificate.CODEC
-              .decode(content.bytes())
-              .orThrow(why -> new StoreDamage(path, 0, why.sentence()));
-    };
+    return file(path)
+        .readOrThrow(UpgradeCertificate.CODEC)
+        .orElseThrow(() -> new DiskFailure("read", path, "no such file"));
   }
 
   private CheckedFile file(Path path) {

@@ -59,9 +59,7 @@ public final class GenesisCache {
 
   /** Returns the cached genesis if the file is intact. It neither verifies nor changes anything. */
   public Optional<CachedGenesis> readUnverified() {
-    return file().read() instanceof CheckedFile.Content(Bytes content)
-        ? CachedGenesis.CODEC.decode(content).toOptional()
-        : Optional.empty();
+    return file().readIfIntact(CachedGenesis.CODEC);
   }
 
   private CheckedFile file() {

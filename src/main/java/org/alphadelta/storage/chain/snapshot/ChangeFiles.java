@@ -52,14 +52,12 @@ public record ChangeFiles(Disk disk, HomeLayout home) {
 
   /** Returns the canonical bytes of a page, or empty if it is missing or damaged. */
   public Optional<Bytes> readEncodedPage(ChainId chain, int page) {
-    return file(chain, page).read() instanceof CheckedFile.Content(Bytes content)
-        ? Optional.of(content)
-        : Optional.empty();
+    return file(chain, page).readIfIntact();
   }
 
   private List<CommitteeChange> readPage(ChainId chain, int page) {
-    return readEncodedPage(chain, page)
-        .flatMap(content -> ChangePage.CODEC.decode(content).toOptional())
+    return file(chain, page)
+        .readIfIntact(ChangePage.CODEC)
         .map(ChangePage::changes)
         .orElse(List.of());
   }

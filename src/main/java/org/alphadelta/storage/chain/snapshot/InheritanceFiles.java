@@ -43,7 +43,7 @@ public final class InheritanceFiles {
 
   /** Returns the canonical bytes of a chain's proof, or empty if it is missing or damaged. */
   public Optional<Bytes> readEncodedProof(ChainId heir) {
-    return readContent(fileName(heir));
+    return file(fileName(heir)).readIfIntact();
   }
 
   /** Returns a chain's proof, or empty if it is missing or damaged. It is not verified. */
@@ -95,11 +95,7 @@ public final class InheritanceFiles {
   private Set<Hash> readRoots(Predicate<String> names) {
     return disk.list(trees.directory()).stream()
         .filter(name -> name.endsWith(SUFFIX) && names.test(name))
-        .flatMap(
-            name ->
-                readContent(name)
-                    .flatMap(content -> Inheritance.CODEC.decode(content).toOptional())
-                    .stream())
+        .flatMap(name -> file(name).readIfIntact(Inheritance.CODEC).stream())
         .map(Inheritance::root)
         .collect(Collectors.toCollection(HashSet::new));
   }
@@ -113,12 +109,6 @@ public final class InheritanceFiles {
 
   private static String fileName(ChainId heir) {
     return heir.genesis().hex() + SUFFIX;
-  }
-
-  private Optional<Bytes> readContent(String name) {
-    return file(name).read() instanceof CheckedFile.Content(Bytes content)
-        ? Optional.of(content)
-        : Optional.empty();
   }
 
   private CheckedFile file(String name) {

@@ -74,7 +74,7 @@ public final class SnapshotFiles {
    * one, until this node has made its own.
    */
   public Optional<Bytes> offered(GenesisPairId pair) {
-    return readContent(pair, BEGIN).or(() -> readContent(pair, OFFERED));
+    return file(pair, BEGIN).readIfIntact().or(() -> file(pair, OFFERED).readIfIntact());
   }
 
   /**
@@ -98,7 +98,7 @@ public final class SnapshotFiles {
     readSnapshot(pair, OFFERED).ifPresent(old -> old.treeRoots().forEach(earlier::add));
     readDownloaded(pair).ifPresent(old -> old.treeRoots().forEach(earlier::add));
     // Mark the old snapshot as unfinished, so that its trees are cleaned up after a crash.
-    readContent(pair, OFFERED).ifPresent(old -> file(pair, UNFINISHED).replace(old));
+    file(pair, OFFERED).readIfIntact().ifPresent(old -> file(pair, UNFINISHED).replace(old));
     file(pair, OFFERED).replace(snapshot.canonical());
     snapshot.treeRoots().forEach(earlier::remove);
     disk.delete(file(pair, BEGIN).path());
@@ -152,10 +152,9 @@ public final class SnapshotFiles {
     Set<Hash> used = new HashSet<>();
     for (String name :
         disk.list(home.state(), any -> any.endsWith(OFFERED) || any.endsWith(BEGIN))) {
-      if (files.test(name) && file(name).read() instanceof CheckedFile.Content(Bytes content)) {
-        PairSnapshot.CODEC
-            .decode(content)
-            .toOptional()
+      if (files.test(name)) {
+        file(name)
+            .readIfIntact(PairSnapshot.CODEC)
             .ifPresent(one -> one.treeRoots().forEach(used::add));
       }
     }
@@ -220,14 +219,7 @@ public final class SnapshotFiles {
   }
 
   private Optional<PairSnapshot> readSnapshot(GenesisPairId pair, String suffix) {
-    return readContent(pair, suffix)
-        .flatMap(content -> PairSnapshot.CODEC.decode(content).toOptional());
-  }
-
-  private Optional<Bytes> readContent(GenesisPairId pair, String suffix) {
-    return file(pair, suffix).read() instanceof CheckedFile.Content(Bytes content)
-        ? Optional.of(content)
-        : Optional.empty();
+    return file(pair, suffix).readIfIntact(PairSnapshot.CODEC);
   }
 
   private CheckedFile file(GenesisPairId pair, String suffix) {
