@@ -37,23 +37,13 @@ final class Base32 {
     if (text.isEmpty() || text.charAt(0) != BASE) {
       return Optional.empty();
     }
-    byte[] bytes = new byte[(text.length() - 1) * GROUP / 8];
-    int held = 0;
-    int bits = 0;
-    int at = 0;
-    for (int i = 1; i < text.length(); i++) {
-      int group = ALPHABET.indexOf(text.charAt(i));
-      if (group < 0) {
+    byte[] groups = new byte[text.length() - 1];
+    for (int i = 0; i < groups.length; i++) {
+      groups[i] = (byte) ALPHABET.indexOf(text.charAt(i + 1));
+      if (groups[i] < 0) {
         return Optional.empty();
       }
-      held = ((held << GROUP) | group) & 0xfff;
-      bits += GROUP;
-      if (bits >= 8) {
-        bits -= 8;
-        bytes[at++] = (byte) (held >>> bits);
-      }
     }
-    boolean whole = bits < GROUP && (held & ((1 << bits) - 1)) == 0;
-    return whole ? Optional.of(Bytes.of(bytes)) : Optional.empty();
+    return Bech32m.groupsToBytes(groups).map(Bytes::of);
   }
 }

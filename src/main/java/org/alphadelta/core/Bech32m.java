@@ -145,7 +145,8 @@ public final class Bech32m {
     return all;
   }
 
-  private static Optional<byte[]> groupsToBytes(byte[] groups) {
+  /** Packs 5-bit groups. Returns empty if the padding is longer than four bits or not zero. */
+  static Optional<byte[]> groupsToBytes(byte[] groups) {
     byte[] all = new byte[groups.length * GROUP_BITS / Byte.SIZE];
     int held = 0;
     int bits = 0;

@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.random.RandomGenerator;
 import java.util.zip.CRC32C;
 
 /** An immutable byte sequence with value equality, ordered as unsigned bytes. */
@@ -31,6 +32,12 @@ public final class Bytes implements Comparable<Bytes> {
   /** Wraps an array without copying it. The caller must not keep a reference to the array. */
   static Bytes wrap(byte[] content) {
     return content.length == 0 ? EMPTY : new Bytes(content);
+  }
+
+  public static Bytes random(int length, RandomGenerator source) {
+    byte[] drawn = new byte[length];
+    source.nextBytes(drawn);
+    return new Bytes(drawn);
   }
 
   public static Bytes utf8(String text) {

@@ -246,13 +246,7 @@ public final class InitCommand extends AdnCommand {
         (key, value) -> {
           List<String> known = ConfigKeys.ALL.stream().map(Setting::key).toList();
           if (!known.contains(key)) {
-            throw OperatorError.usage(
-                "--set: unknown key "
-                    + key
-                    + "."
-                    + NearestKey.of(key, known)
-                        .map(near -> " Did you mean " + near + "?")
-                        .orElse(""));
+            throw OperatorError.usage("--set: " + NearestKey.describeUnknown(key, known));
           }
           chosen.put(key, quote(value));
         });

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.alphadelta.cli.AdnCommand;
 import org.alphadelta.cli.CommandList;
 import org.alphadelta.core.ExitCode;
+import org.alphadelta.core.Labeled;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,14 +43,10 @@ import picocli.CommandLine.Spec;
     },
     footer = {"  adn completion bash", "  adn completion zsh", "  adn completion fish"})
 final class CompletionCommand extends AdnCommand {
-  enum Dialect {
+  enum Dialect implements Labeled {
     BASH,
     ZSH,
-    FISH;
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    FISH
   }
 
   @Spec private CommandSpec self = CommandSpec.create();

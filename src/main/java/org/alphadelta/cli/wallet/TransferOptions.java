@@ -78,10 +78,8 @@ final class TransferOptions {
               "--memo has %s bytes, but the limit is %s. Shorten it.",
               bytes.length(), Payload.TransferPublic.MAX_MEMO_BYTES));
     }
-    byte[] drawn = new byte[Payload.TransferPublic.NONCE_BYTES];
-    random.nextBytes(drawn);
-    Bytes nonce =
-        idempotencyKey.map(IdempotencyKey::new).map(IdempotencyKey::nonce).orElse(Bytes.of(drawn));
+    Bytes drawn = Bytes.random(Payload.TransferPublic.NONCE_BYTES, random);
+    Bytes nonce = idempotencyKey.map(IdempotencyKey::new).map(IdempotencyKey::nonce).orElse(drawn);
     return new Payload.TransferPublic(
         to.orElseThrow().key(),
         amount,

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
@@ -47,10 +46,9 @@ public final class KeyFile {
             + key.publicKey().hex()
             + "\n"
             + encodePem(PEM_TYPE, Pkcs8Encryption.encrypt(key, passphrase, random));
-    byte[] suffix = new byte[8];
-    random.nextBytes(suffix);
+
     Path temporary =
-        directory.resolve("." + file.getFileName() + "." + HexFormat.of().formatHex(suffix));
+        directory.resolve("." + file.getFileName() + "." + Bytes.random(8, random).hex());
     try {
       try {
         SyncedFiles.create(temporary, Bytes.utf8(text).toArray(), true);

@@ -34,4 +34,10 @@ public final class NearestKey {
     }
     return row[b.length()];
   }
+
+  /** Returns the end of an error message that begins with the place of the mistyped key. */
+  public static String describeUnknown(String key, Collection<String> known) {
+    String advice = of(key, known).map(near -> " Did you mean " + near + "?").orElse("");
+    return "unknown key " + key + "." + advice;
+  }
 }

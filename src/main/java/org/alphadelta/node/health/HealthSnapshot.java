@@ -12,6 +12,8 @@ import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.core.chain.NetworkId;
+import org.alphadelta.core.condition.Condition;
+import org.alphadelta.core.condition.ConditionCode;
 import org.alphadelta.core.condition.Expiry;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.node.chain.monitor.Freshness;
@@ -83,10 +85,7 @@ public record HealthSnapshot(
       Optional<String> missing,
       Optional<Dispute> dispute,
       Optional<Rejection> contested,
-      List<PublicKey> unattested) {
-    public static final Joining DONE =
-        new Joining(Optional.empty(), Optional.empty(), Optional.empty(), List.of());
-  }
+      List<PublicKey> unattested) {}
 
   /**
    * One of the current chains. Chains that the node has left cause no condition.
@@ -375,5 +374,10 @@ public record HealthSnapshot(
   /** How much of a resource is in use. A {@code limit} of 0 means that it is unknown. */
   public record Usage(long used, long limit) {
     public static final Usage UNKNOWN = new Usage(0, 0);
+  }
+
+  /** Returns a condition of the whole node that holds now. */
+  Condition nodeCondition(ConditionCode code, String sentence) {
+    return Condition.of(code, Condition.NODE, nowMillis, sentence);
   }
 }

@@ -53,8 +53,7 @@ final class PeerRules {
         .dispute()
         .map(
             dispute ->
-                nodeCondition(
-                    facts,
+                facts.nodeCondition(
                     ConditionCode.HISTORIES_DIFFER,
                     dispute.message() + "; this node trusts neither"))
         .or(
@@ -65,8 +64,8 @@ final class PeerRules {
                     .filter(what -> !awaitsSigner(facts))
                     .map(
                         what ->
-                            nodeCondition(
-                                    facts,
+                            facts
+                                .nodeCondition(
                                     ConditionCode.JOIN_INCOMPLETE,
                                     "this node cannot join yet: it waits for "
                                         + what
@@ -100,8 +99,8 @@ final class PeerRules {
         .filter(few -> facts.upgrades().height() > 0)
         .map(
             few ->
-                nodeCondition(
-                        facts,
+                facts
+                    .nodeCondition(
                         ConditionCode.ATTESTATIONS_MISSING,
                         lenientFormat(
                             "no new node can join: the genesis needs the attestations of %s more of these %s founding governors: %s",
@@ -119,16 +118,10 @@ final class PeerRules {
         .contested()
         .map(
             why ->
-                nodeCondition(
-                    facts,
+                facts.nodeCondition(
                     ConditionCode.HISTORY_CONTESTED,
                     "a validly signed upgrade certificate contradicts the one that this node followed: "
                         + why.message()));
-  }
-
-  private static Condition nodeCondition(
-      HealthSnapshot facts, ConditionCode code, String sentence) {
-    return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 
   /** Returns the committees from which this node expects the next blocks of its current chains. */
@@ -163,10 +156,9 @@ final class PeerRules {
     }
     Condition found =
         peers.foreign().isEmpty() || peers.fullPeers() > 0
-            ? Condition.of(
-                TOO_FEW_PEERS, Condition.NODE, facts.nowMillis(), describeUnreachablePeers(peers))
-            : Condition.of(
-                    OTHER_NETWORK, Condition.NODE, facts.nowMillis(), describeForeignPeers(facts))
+            ? facts.nodeCondition(TOO_FEW_PEERS, describeUnreachablePeers(peers))
+            : facts
+                .nodeCondition(OTHER_NETWORK, describeForeignPeers(facts))
                 .with("foreign", peers.foreign().size())
                 .withNextStep(adviseOnForeignPeers(facts));
     return Optional.of(found.with("configured", peers.configured()));
@@ -244,16 +236,12 @@ final class PeerRules {
             : "";
     Condition found =
         search.unpinned().isEmpty()
-            ? Condition.of(
-                    GENESIS_MISSING,
-                    Condition.NODE,
-                    facts.nowMillis(),
-                    pinned + describeMissingAttesters(facts) + own)
+            ? facts
+                .nodeCondition(GENESIS_MISSING, pinned + describeMissingAttesters(facts) + own)
                 .withValidators(facts.joining().unattested())
-            : Condition.of(
+            : facts
+                .nodeCondition(
                     OTHER_GOVERNORS,
-                    Condition.NODE,
-                    facts.nowMillis(),
                     pinned
                         + "; peers offer a genesis from governors that are not in the pin file: "
                         + ConditionRules.formatAddresses(facts, search.unpinned()))
@@ -265,14 +253,14 @@ final class PeerRules {
   }
 
   private static Optional<Condition> detectUnreachableQuorum(HealthSnapshot facts) {
-    return facts
-        .self()
-        .flatMap(
-            self ->
-                activeCommittees(facts)
-                    .filter(committee -> committee.contains(self))
-                    .flatMap(committee -> detectUnreachableQuorum(facts, self, committee).stream())
-                    .findFirst());
+    return ownCommittees(facts)
+        .flatMap(own -> detectUnreachableQuorum(facts, facts.self().orElseThrow(), own).stream())
+        .findFirst();
+  }
+
+  private static Stream<Committee> ownCommittees(HealthSnapshot facts) {
+    return facts.self().stream()
+        .flatMap(self -> activeCommittees(facts).filter(one -> one.contains(self)));
   }
 
   private static Optional<Condition> detectUnreachableQuorum(
@@ -291,7 +279,8 @@ final class PeerRules {
             "this validator is connected to %s of the %s others, and needs %s; not connected: %s",
             connected, committee.size() - 1, needed, ConditionRules.formatAddresses(facts, absent));
     return Optional.of(
-        Condition.of(NO_COMMITTEE_PEERS, Condition.NODE, facts.nowMillis(), sentence)
+        facts
+            .nodeCondition(NO_COMMITTEE_PEERS, sentence)
             .with("connected", connected)
             .with("needed", needed)
             .withValidators(absent));
@@ -300,14 +289,8 @@ final class PeerRules {
   /** Only a member needs a connection to every other member. */
   private static Optional<Condition> detectMissingLinks(HealthSnapshot facts) {
     List<PublicKey> others =
-        facts
-            .self()
-            .flatMap(
-                self ->
-                    activeCommittees(facts)
-                        .filter(committee -> committee.contains(self))
-                        .findFirst())
-            .stream()
+        ownCommittees(facts)
+            .limit(1)
             .flatMap(committee -> committee.keys().stream())
             .filter(key -> !facts.self().equals(Optional.of(key)))
             .toList();
@@ -327,10 +310,9 @@ final class PeerRules {
     return parts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            nodeCondition(
-                    facts,
-                    ConditionCode.LINKS_MISSING,
-                    "this validator " + String.join(", and ", parts))
+            facts
+                .nodeCondition(
+                    ConditionCode.LINKS_MISSING, "this validator " + String.join(", and ", parts))
                 .with("unreached", unreached.size())
                 .with("indirect", indirect.size())
                 .withValidators(Stream.concat(unreached.stream(), indirect.stream()).toList()));
@@ -341,8 +323,8 @@ final class PeerRules {
         .filter(links -> !links.isEmpty())
         .map(
             links ->
-                nodeCondition(
-                        facts,
+                facts
+                    .nodeCondition(
                         ConditionCode.LINK_SLOW,
                         "pings take more than a second to "
                             + ConditionRules.joinTruncated(
@@ -370,8 +352,8 @@ final class PeerRules {
         .filter(keys -> !keys.isEmpty())
         .map(
             keys ->
-                nodeCondition(
-                        facts,
+                facts
+                    .nodeCondition(
                         ConditionCode.SHARE_EXHAUSTED,
                         "this node has closed connections of "
                             + ConditionRules.formatAddresses(facts, keys)
@@ -385,8 +367,8 @@ final class PeerRules {
         .full()
         .map(
             slots ->
-                nodeCondition(
-                        facts,
+                facts
+                    .nodeCondition(
                         ConditionCode.SLOTS_FULL,
                         lenientFormat(
                             "this node turns peers away, because its connection slots are taken: %s by validators, sentries and configured peers, and %s by untrusted peers, up to %s of them from one subnet",
@@ -411,7 +393,8 @@ final class PeerRules {
     return sentence.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            nodeCondition(facts, ConditionCode.SENTRY_DOWN, sentence)
+            facts
+                .nodeCondition(ConditionCode.SENTRY_DOWN, sentence)
                 .with("absent", own.absent().size())
                 .with("not_relaying", own.unaware().size()));
   }

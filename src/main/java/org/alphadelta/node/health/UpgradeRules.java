@@ -58,7 +58,7 @@ final class UpgradeRules {
                         + describeMissingAttestations(facts, few)));
     if (!obstacles.isEmpty()) {
       String all = ConditionRules.joinTruncated(obstacles, "; ", text -> text);
-      found.add(nodeCondition(facts, PREFLIGHT_FAILED, all).with("obstacles", obstacles.size()));
+      found.add(facts.nodeCondition(PREFLIGHT_FAILED, all).with("obstacles", obstacles.size()));
     }
     now.pending()
         .filter(step -> now.blocked().isEmpty())
@@ -68,8 +68,7 @@ final class UpgradeRules {
         .ifPresent(
             why ->
                 found.add(
-                    nodeCondition(
-                        facts,
+                    facts.nodeCondition(
                         SWAP_BLOCKED,
                         "the upgrade is blocked: " + why.sentence() + describeRemedy(why))));
     now.missed().flatMap(missed -> detectLeftBehind(facts, missed)).ifPresent(found::add);
@@ -160,8 +159,8 @@ final class UpgradeRules {
       return missed.isRunnable() || !missed.follows()
           ? Optional.empty()
           : Optional.of(
-              nodeCondition(
-                      facts,
+              facts
+                  .nodeCondition(
                       ConditionCode.LEFT_BEHIND,
                       lenientFormat(
                           "the network of this node's pin file has moved to %s g%s, which this build does not run",
@@ -195,10 +194,9 @@ final class UpgradeRules {
                 : "run 'adn upgrade follow'.")
             + (isChosen || missed.hasLeft() ? "" : " To stay, set adn.genesis.follow to chain.");
     return Optional.of(
-        nodeCondition(
-                facts,
-                isChosen ? ConditionCode.STAYING_BEHIND : ConditionCode.LEFT_BEHIND,
-                sentence)
+        facts
+            .nodeCondition(
+                isChosen ? ConditionCode.STAYING_BEHIND : ConditionCode.LEFT_BEHIND, sentence)
             .with("activation_height", terms.activationHeight())
             .withNextStep(advice));
   }
@@ -261,17 +259,13 @@ final class UpgradeRules {
     long blocksLeft = activation - facts.upgrades().height();
     String when = "at height " + facts.formatHeight(activation);
     Condition scheduled =
-        nodeCondition(facts, UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
+        facts
+            .nodeCondition(UPGRADE_SCHEDULED, "an upgrade takes effect " + when)
             .with("activation_height", activation)
             .with("blocks_left", blocksLeft);
     String unknown = "other validators announce an upgrade that this node's chain does not show";
     return facts.upgrades().stale()
-        ? List.of(scheduled, nodeCondition(facts, NODE_BEHIND, unknown))
+        ? List.of(scheduled, facts.nodeCondition(NODE_BEHIND, unknown))
         : List.of(scheduled);
-  }
-
-  private static Condition nodeCondition(
-      HealthSnapshot facts, ConditionCode code, String sentence) {
-    return Condition.of(code, Condition.NODE, facts.nowMillis(), sentence);
   }
 }

@@ -5,7 +5,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.snapshots.Unit;
-import java.util.Locale;
+import org.alphadelta.core.Labeled;
 import org.alphadelta.core.ValidatorId;
 import org.alphadelta.core.chain.Address;
 import org.alphadelta.core.chain.ChainId;
@@ -24,14 +24,10 @@ public final class ChainMetrics {
   record Signatures(CounterDataPoint made, CounterDataPoint missed) {}
 
   /** How the rebuilding of a compact block has ended. */
-  public enum Rebuild {
+  public enum Rebuild implements Labeled {
     MEMPOOL,
     FETCHED,
-    FAILED;
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
+    FAILED
   }
 
   private final Counter rebuilds;

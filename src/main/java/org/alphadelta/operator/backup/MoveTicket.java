@@ -41,9 +41,8 @@ public record MoveTicket(String text) {
   public static MoveTicket readOrCreate(HomeLayout home, SecureRandom random) {
     SigningHold.Marker stored = SigningHold.of(home).pendingMoveMarker();
     if (stored.readLines().isEmpty()) {
-      byte[] name = new byte[BYTES];
-      random.nextBytes(name);
-      stored.set(List.of(Bech32m.encode(PREFIX, Bytes.of(name))));
+
+      stored.set(List.of(Bech32m.encode(PREFIX, Bytes.random(BYTES, random))));
     }
     return parse(stored.readLines().getFirst());
   }

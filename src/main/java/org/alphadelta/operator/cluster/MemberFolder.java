@@ -73,13 +73,7 @@ public record MemberFolder(Path root) {
    */
   record FirstStart(List<String> entries, boolean founds, String token) {
     FirstStart(List<String> entries, boolean founds, SecureRandom random) {
-      this(entries, founds, drawToken(random));
-    }
-
-    private static String drawToken(SecureRandom random) {
-      byte[] drawn = new byte[TOKEN_BYTES];
-      random.nextBytes(drawn);
-      return Bytes.of(drawn).hex();
+      this(entries, founds, Bytes.random(TOKEN_BYTES, random).hex());
     }
   }
 

@@ -124,13 +124,7 @@ final class FoundingLines {
         (key, line) -> {
           if (!known.contains(key)) {
             throw OperatorError.usage(
-                describeLocation(line.number)
-                    + ": unknown key "
-                    + key
-                    + "."
-                    + NearestKey.of(key, known)
-                        .map(near -> " Did you mean " + near + "?")
-                        .orElse(""));
+                describeLocation(line.number) + ": " + NearestKey.describeUnknown(key, known));
           }
         });
   }

@@ -95,7 +95,7 @@ public record StateSharing(SignerHome home) {
       // Only this very directory may repeat the move. An older copy of it would take an old state.
       AtomicFile token = new AtomicFile(home.disk(), home.layout().signing().resolve("leaving"));
       if (token.read(TOKEN_BYTES).isEmpty()) {
-        token.replace(drawToken(random));
+        token.replace(Bytes.random(TOKEN_BYTES, random));
       }
       Rejection moved =
           SignerRejections.movedToFiles(
@@ -157,7 +157,7 @@ public record StateSharing(SignerHome home) {
    * then signs nothing.
    */
   public SharedName listSigner(String name, SecureRandom random) {
-    var listed = new SharedName(name, drawToken(random).hex());
+    var listed = new SharedName(name, Bytes.random(TOKEN_BYTES, random).hex());
     List<PublicKey> keys = home.readSettings().publicKeys();
     return withStore(
         store -> {
@@ -185,12 +185,6 @@ public record StateSharing(SignerHome home) {
               + " signers. Remove one first with 'adn signer leave NAME'.");
     }
     return next;
-  }
-
-  private static Bytes drawToken(SecureRandom random) {
-    byte[] drawn = new byte[TOKEN_BYTES];
-    random.nextBytes(drawn);
-    return Bytes.of(drawn);
   }
 
   /** Gives a new signer's directory the current shared state as its floor. */

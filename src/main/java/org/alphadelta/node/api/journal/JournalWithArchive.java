@@ -6,11 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -44,15 +42,7 @@ public final class JournalWithArchive implements JournalView {
   private final HomeLayout home;
   private final MonotonicClock clock;
 
-  /** Its thread ends when it is idle, so it needs no shutdown. */
-  private final Executor reader =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_QUEUED),
-          Thread.ofPlatform().name("archive-reader").daemon().factory());
+  private final Executor reader = WholeReads.createReader("archive-reader", MAX_QUEUED);
 
   private CompletionStage<Earlier> earlier = CompletableFuture.completedStage(Earlier.NONE);
   private long expiresNanos;

@@ -6,6 +6,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,19 +32,18 @@ final class WholeReads {
   private final ServedJournal journal;
   private final MonotonicClock clock;
 
-  /** Its thread ends when it is idle, so it needs no shutdown. */
-  private final Executor worker =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.SECONDS,
-          new ArrayBlockingQueue<>(MAX_QUEUED),
-          Thread.ofPlatform().name("journal-reader").daemon().factory());
+  private final Executor worker = createReader("journal-reader", MAX_QUEUED);
 
   WholeReads(ServedJournal journal, MonotonicClock clock) {
     this.journal = journal;
     this.clock = clock;
+  }
+
+  /** Returns an executor with one thread. That ends when it is idle, so it needs no shutdown. */
+  static Executor createReader(String name, int maxQueued) {
+    ThreadFactory threads = Thread.ofPlatform().name(name).daemon().factory();
+    return new ThreadPoolExecutor(
+        0, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(maxQueued), threads);
   }
 
   /** The value of one run, which has read each stream at least up to {@code ends}. */

@@ -135,7 +135,7 @@ public record MappingRoutes(NodeClient client) {
               new Address(network, Call.parseKey("key", network, key)).toString();
           case Mappings.PROPOSALS, Mappings.CLOSURES, Mappings.CHANGES ->
               parseProposalId(key).hex();
-          default -> formatVoteKey(network, parseVoteKey(network, key));
+          default -> Mappings.formatVoteKey(network, parseVoteKey(network, key));
         };
     return new StateKey(Mappings.program(chain.kind()), name, normal);
   }
@@ -172,9 +172,5 @@ public record MappingRoutes(NodeClient client) {
       throw Problem.malformed("key", Call.truncate(key), "PROPOSAL_ID:ADDRESS").toException();
     }
     return new VoteKey(parseProposalId(parts[0]), Call.parseKey("key", network, parts[1]));
-  }
-
-  private static String formatVoteKey(NetworkId network, VoteKey at) {
-    return at.proposal().hex() + ":" + new Address(network, at.voter());
   }
 }

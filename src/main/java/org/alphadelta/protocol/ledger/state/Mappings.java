@@ -198,7 +198,7 @@ public final class Mappings {
     return Address.parse(network, parts.group(1)) + ":" + parts.group(2);
   }
 
-  private static String formatVoteKey(NetworkId network, VoteKey key) {
+  public static String formatVoteKey(NetworkId network, VoteKey key) {
     return key.proposal().hex() + ":" + new Address(network, key.voter());
   }
 }
