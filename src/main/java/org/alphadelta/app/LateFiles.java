@@ -36,7 +36,7 @@ final class LateFiles {
       return; // No volume can explain that, so it is a usage error.
     }
     if (Files.notExists(home.config())) {
-      throw notReadyError(
+      throw OperatorError.notReady(
           home.root()
               + " is not a node's home: it has no config/adn.conf. Mount its volume, check the"
               + " path, or create a home with 'adn init'.");
@@ -54,7 +54,7 @@ final class LateFiles {
     if (config.role() == NodeConfig.NodeRole.VALIDATOR
         && !config.hasSeparateSigner()
         && home.validatorKeyFiles().listExistingFiles().isEmpty()) {
-      throw notReadyError(
+      throw OperatorError.notReady(
           home.validatorKey()
               + " is missing. Mount or copy the file there. After a rotation, the current key's file and validator.pub are enough. If the validator has left, set adn.role = observer.");
     }
@@ -71,12 +71,8 @@ final class LateFiles {
             .map(home::pair)
             .orElse(home.chains());
     if (Volumes.isEmptyFolder(folder)
-        && new SigningFolder(home)
-            .readEntries().stream()
-                .anyMatch(
-                    entry ->
-                        entry instanceof SigningFolder.State state
-                            && state.record().last().isPresent())) {
+        && SigningFolder.statesIn(new SigningFolder(home).readEntries()).stream()
+            .anyMatch(state -> state.last().isPresent())) {
       throw Volumes.emptyFolderError(folder);
     }
   }
@@ -103,7 +99,7 @@ final class LateFiles {
     if (holder.isPresent()
         && owner.archive().root().equals(root)
         && holder.equals(findLockHolder(owner))) {
-      throw notReadyError(
+      throw OperatorError.notReady(
           "The node of "
               + owner.root()
               + " is converting this archive. Try again when it has started.");
@@ -116,9 +112,5 @@ final class LateFiles {
 
   private static Optional<Long> findLockHolder(HomeLayout home) {
     return HomeLock.findHolder(home).flatMap(use -> use.pid().stream().boxed().findFirst());
-  }
-
-  private static OperatorError notReadyError(String message) {
-    return new OperatorError(ExitCode.NOT_READY, message);
   }
 }

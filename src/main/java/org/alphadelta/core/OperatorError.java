@@ -49,6 +49,11 @@ public final class OperatorError extends RuntimeException {
     return new OperatorError(ExitCode.SAFETY_STOP, message);
   }
 
+  /** Returns the error for something that is not there yet, so that a later attempt may succeed. */
+  public static OperatorError notReady(String message) {
+    return new OperatorError(ExitCode.NOT_READY, message);
+  }
+
   /** Returns a usage error (exit code 2) of the form {@code what: found ..., expected ...}. */
   public static OperatorError usage(String what, String found, String expected) {
     return new OperatorError(ExitCode.USAGE, formatMismatch(what, found, expected));

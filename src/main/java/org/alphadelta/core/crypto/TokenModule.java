@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -75,12 +74,12 @@ public final class TokenModule {
       }
       return module;
     } catch (IOException failure) {
-      throw unavailableError(
+      throw OperatorError.notReady(
           lenientFormat(
               "Cannot load %s as a PKCS#11 module (%s). Check the module-path.",
               file, describeLoadFailure(failure)));
     } catch (LinkageError failure) {
-      throw unavailableError(
+      throw OperatorError.notReady(
           "Cannot load adn's own PKCS#11 wrapper from "
               + scratch
               + " ("
@@ -199,7 +198,7 @@ public final class TokenModule {
     }
     String has = " The module has " + (seen.isEmpty() ? "none" : String.join(", ", seen)) + ".";
     if (matching.isEmpty()) {
-      throw unavailableError(
+      throw OperatorError.notReady(
           "There is no token for " + uri + "." + has + " Check that the token is present.");
     }
     if (matching.size() > 1) {
@@ -230,7 +229,7 @@ public final class TokenModule {
   private synchronized Signature sign(OpenKey open, Bytes message) {
     // After a restart, the same handles may stand for another session and another key.
     if (!open.session().equals(sessions.get(open.uri()))) {
-      throw unavailableError("The session of " + open.uri() + " has ended.");
+      throw OperatorError.notReady("The session of " + open.uri() + " has ended.");
     }
     try {
       Signature signature = open.key().sign(message);
@@ -243,16 +242,12 @@ public final class TokenModule {
   }
 
   private static OperatorError unavailableError(TokenUri uri, TokenException failure) {
-    return unavailableError(
+    return OperatorError.notReady(
         "Cannot reach "
             + uri
             + ": the module reports "
             + failure.getMessage()
             + ". Check the token, and the module's own configuration.");
-  }
-
-  private static OperatorError unavailableError(String message) {
-    return new OperatorError(ExitCode.NOT_READY, message);
   }
 
   private record OpenKey(TokenModule module, TokenUri uri, Session session, TokenKey key)

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicKey;
@@ -93,8 +92,7 @@ public final class KeyLoader {
             return true;
           };
       if (!NativeLibrary.unpack(loader, spare)) {
-        throw new OperatorError(
-            ExitCode.NOT_READY,
+        throw OperatorError.notReady(
             "Cannot unpack adn's own PKCS#11 wrapper: the temporary directory and "
                 + spare
                 + " are mounted noexec, or are not writable. Name another directory with ADN_JAVA_OPTS=-Djava.io.tmpdir=DIR.");

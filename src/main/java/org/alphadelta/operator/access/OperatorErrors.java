@@ -107,7 +107,7 @@ public final class OperatorErrors {
     String line = "Cannot access " + failure.getFile() + ": " + reason;
     return isBadPath(reason)
         ? OperatorError.usage(line + ". Check the path.")
-        : new OperatorError(ExitCode.NOT_READY, line + ". Fix that, and try again.");
+        : OperatorError.notReady(line + ". Fix that, and try again.");
   }
 
   private static boolean isBadPath(String reason) {

@@ -97,7 +97,7 @@ public final class RestartRule {
         || root instanceof FileSystemException
         || (root instanceof IOException && REFUSED_OPENING.matcher(what).find())) {
       return Optional.of(
-          notReadyError(
+          OperatorError.notReady(
               what
                   + ". A restart is safe; see docs/runbooks/README.md#the-node-exits-with-code-13."));
     }
@@ -150,13 +150,13 @@ public final class RestartRule {
       }
     } catch (IOException e) {
       return Optional.of(
-          notReadyError(
+          OperatorError.notReady(
               "cannot open enough files ("
                   + e.getMessage()
                   + "). Raise the limit of file descriptors; see docs/runbooks/README.md#the-node-exits-with-code-13."));
     }
     try {
-      return HomeVolumes.find(home).findAbsent().map(RestartRule::notReadyError);
+      return HomeVolumes.find(home).findAbsent().map(OperatorError::notReady);
     } catch (DiskFailure failure) {
       return decide(failure, home);
     }
@@ -170,11 +170,7 @@ public final class RestartRule {
         .filter(Volumes::isEmptyFolder)
         .findFirst()
         .map(folder -> Volumes.emptyFolderError(folder).getMessage())
-        .map(line -> notReadyError(line + " The check found: " + damage.getMessage()));
-  }
-
-  private static OperatorError notReadyError(String line) {
-    return new OperatorError(ExitCode.NOT_READY, line);
+        .map(line -> OperatorError.notReady(line + " The check found: " + damage.getMessage()));
   }
 
   private static <T> Optional<T> findInnermost(Throwable failure, Class<T> type) {

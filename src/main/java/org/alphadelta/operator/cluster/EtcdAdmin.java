@@ -4,7 +4,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.signer.etcd.EtcdAccess;
 import org.alphadelta.signer.etcd.EtcdClient;
@@ -46,8 +45,7 @@ public final class EtcdAdmin {
         }
       }
     }
-    throw new OperatorError(
-        ExitCode.NOT_READY,
+    throw OperatorError.notReady(
         "etcd has no majority, was founded anew, or cannot be reached from this host. See docs/runbooks/cluster.md#trouble-with-etcd.");
   }
 
@@ -188,8 +186,7 @@ public final class EtcdAdmin {
   }
 
   static OperatorError toOperatorError(Register.Unavailable failure) {
-    return new OperatorError(
-        ExitCode.NOT_READY,
+    return OperatorError.notReady(
         "A call to etcd has failed. It is safe to repeat the command. " + failure.getMessage());
   }
 }

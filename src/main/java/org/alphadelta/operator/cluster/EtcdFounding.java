@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.crypto.KeyFileException;
 import org.alphadelta.operator.client.Deadline;
@@ -136,8 +135,7 @@ public record EtcdFounding(ClusterHost host, Member member) {
         .map(member::listenOn)
         .allMatch(address -> ClusterHost.canBind(address.host(), address.port()))) {
       if (!deadline.awaitNextPoll()) {
-        throw new OperatorError(
-            ExitCode.NOT_READY,
+        throw OperatorError.notReady(
             member.address()
                 + " or the next port is in use. Stop the etcd that runs there, or choose other ports with --member.");
       }
@@ -181,8 +179,7 @@ public record EtcdFounding(ClusterHost host, Member member) {
     EtcdAdmin admin = new EtcdAdmin(access);
     while (!admin.answersRead(member.endpoint())) {
       if (!etcd.isAlive()) {
-        throw new OperatorError(
-            ExitCode.NOT_READY,
+        throw OperatorError.notReady(
             "etcd did not start. It needs version 3.4 or newer on the PATH, as from Debian's etcd-server. Its last line was: "
                 + Iterables.getLast(Files.readAllLines(log), ""));
       }

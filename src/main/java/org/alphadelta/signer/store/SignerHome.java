@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.chain.Committee;
@@ -93,8 +92,7 @@ public record SignerHome(Disk disk, Path root, InstantSource clock) {
   public void requireMounted() {
     for (Path file : List.of(settingsFile(), root.resolve(LINK_KEY))) {
       if (Files.notExists(file)) {
-        throw new OperatorError(
-            ExitCode.NOT_READY,
+        throw OperatorError.notReady(
             file
                 + " is missing. Mount its volume, check the path, or create a signer with 'adn signer init'.");
       }

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.alphadelta.core.Bytes;
-import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.OperatorError;
 
 /**
@@ -200,7 +199,7 @@ public final class HomeVolumes {
   public void requirePresent() {
     Optional<String> absent = findAbsent();
     if (absent.isPresent()) {
-      throw new OperatorError(ExitCode.NOT_READY, absent.get());
+      throw OperatorError.notReady(absent.get());
     }
   }
 
