@@ -108,7 +108,9 @@ final class AddCommand extends AdnCommand {
                 () -> OperatorError.usage("--peer", "'" + text + "'", "NODE_KEY@host:port")));
     record Report(String machine) {}
     print(
-        "This home now lists machine " + machine + ". Restart its node if it is running.",
+        "This home now lists machine "
+            + machine
+            + ". If its node is running, restart it once that machine is ready.",
         new Report(machine));
   }
 
@@ -186,7 +188,7 @@ final class AddCommand extends AdnCommand {
     }
     lines.add(
         lenientFormat(
-            "Machines that were running and %s show each other as unknown at first. Once %s shows itself as ready in 'adn cluster status', restart them one at a time.",
+            "Machines that were running and %s show each other as unknown at first. Ask %s itself for the cluster's status, and once it is ready, restart the others one at a time.",
             machine, machine));
     return lines;
   }

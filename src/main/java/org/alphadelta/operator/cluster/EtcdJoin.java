@@ -226,7 +226,10 @@ public final class EtcdJoin {
       }
       if (!hasAdvised && quiet.remainingSeconds() == 0) {
         hasAdvised = true;
-        host.context().shell().printNote("Waiting for member " + own.name() + ". " + advice);
+        host.context()
+            .shell()
+            .printNote(
+                "Waiting for member " + own.name() + ". If it exits, read its log. " + advice);
       }
     } while (deadline.awaitNextPoll());
     throw deadline.timeoutError(
