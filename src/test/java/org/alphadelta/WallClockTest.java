@@ -65,6 +65,9 @@ class WallClockTest {
           Map.entry("org.alphadelta.node.runtime.PauseDetector", "notices that it has jumped"),
           Map.entry(
               "org.alphadelta.cli.journal.JournalShow", "whether an event is dated in the future"),
+          Map.entry(
+              "org.alphadelta.operator.client.RunningHandover",
+              "the date of another process's file, which only chooses the advice"),
           Map.entry("org.alphadelta.bench.AgeBench", "the time of a block"),
           Map.entry("org.alphadelta.bench.StoreHistory", "the time of a block"),
           Map.entry("org.alphadelta.bench.StoreBench", "the time of a block"),
