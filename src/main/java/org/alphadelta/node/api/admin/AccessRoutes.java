@@ -1,9 +1,11 @@
 package org.alphadelta.node.api.admin;
 
 import com.google.common.collect.Sets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.alphadelta.node.api.http.Answer;
@@ -27,6 +29,14 @@ public record AccessRoutes(
 
   private static final HttpOperation.Body SMALL =
       new HttpOperation.Body(List.of(Answer.JSON), 1024);
+
+  /** Returns routes that only describe themselves, for an OpenAPI document. */
+  public static AccessRoutes forDocumentation() {
+    return new AccessRoutes(
+        new AdminTokens(AdminTokens.generateToken(), "", Path.of("no-such-file")),
+        new HomeFactsJson("", Optional.empty(), false),
+        () -> new AccessApi.ProcessJson("", "", "", ""));
+  }
 
   List<AdminRoute> routes() {
     return List.of(
