@@ -6,6 +6,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import org.alphadelta.core.Bytes;
+import org.alphadelta.core.codec.CanonicalWriter;
 
 /**
  * The parts of Akka Persistence's event envelope that are needed to read a journal without Akka.
@@ -52,6 +53,22 @@ public record AkkaEnvelope(
       throw new IllegalArgumentException(
           "the event envelope is not valid protobuf: " + e.getMessage(), e);
     }
+  }
+
+  /** Wraps a record in an envelope that Akka's journal can read. */
+  public static byte[] encode(JournalRecord record) {
+    Bytes payload =
+        new CanonicalWriter()
+            .uint(SERIALIZER_ID, JournalFormat.SERIALIZER)
+            .bytes(CONTENT, record.canonical())
+            .text(MANIFEST, JournalFormat.MANIFEST)
+            .toBytes();
+    return new CanonicalWriter()
+        .element(PAYLOAD, payload)
+        .uint(SEQUENCE_NR, record.sequence())
+        .text(PERSISTENCE_ID, record.stream())
+        .toBytes()
+        .toArray();
   }
 
   private static AkkaEnvelope parsePayload(CodedInputStream in, byte[] bytes) throws IOException {
