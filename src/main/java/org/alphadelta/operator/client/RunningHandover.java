@@ -17,19 +17,17 @@ public final class RunningHandover {
 
   /**
    * Returns whether a process is at work on a home that points to mainnet and still has its old
-   * chains. That process keeps its id, but holds no lock while it changes its program.
+   * chains. That process keeps its id, but holds no lock while it changes its program. A node that
+   * has opened its ports there since is an archive.
    */
   public static boolean isUnderWay(HomeLayout home) {
     Disk disk = new ReadOnlyDisk();
+    long pointedMillis = home.currentPairFile().toFile().lastModified();
+    boolean isRecent = InstantSource.system().millis() - pointedMillis < MAX_GAP.toMillis();
     return MainnetHandover.findMainnetPair(disk, home).isPresent()
         && home.pairNames(disk).stream().anyMatch(name -> name.matches("(dev|test)net-g.*"))
+        && home.adminFile().toFile().lastModified() <= pointedMillis
         && (HomeLock.findHolder(home).isPresent()
-            || (isRecent(home) && HomeLock.isLastHolderAlive(home)));
-  }
-
-  private static boolean isRecent(HomeLayout home) {
-    long ageMillis =
-        InstantSource.system().millis() - home.currentPairFile().toFile().lastModified();
-    return ageMillis < MAX_GAP.toMillis();
+            || (isRecent && HomeLock.isLastHolderAlive(home)));
   }
 }

@@ -82,6 +82,7 @@ import org.alphadelta.storage.signing.JournalAnchorFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -258,9 +259,28 @@ public class MainnetHandoverIT {
       try (Adn.RunningNode node = mainnet(home.root(), "watched")) {
         assertThat(watched.get().exitCode()).as(watched.get().err()).isZero();
         assertThat(watched.get().out()).contains("has taken over");
+        assertThat(watched.get().err()).containsOnlyOnce("waiting for the mainnet build");
       }
     } finally {
       between.destroy();
+    }
+  }
+
+  @Test
+  @Timeout(90)
+  void aWatchTakesNeitherAnArchiveNorAnOldProcessIdForAHandover() throws Exception {
+    HomeLayout home = new HomeLayout(copy("not-handing-over"));
+    String[] watch = {"upgrade", "status", "--watch", "--home", home.root().toString()};
+    Files.setLastModifiedTime(
+        home.currentPairFile(), FileTime.from(Instant.now().minusSeconds(600)));
+    Files.writeString(home.lockFile(), "1\n");
+    assertThat(upgrades(watch).out()).contains("Handed over");
+
+    try (Adn.RunningNode node = testnet(home.root(), "watched-archive", "--archive")) {
+      SoleValidator.of(home.root()).until(node, "/v1/upgrades", a -> a.status() == 200);
+      Adn.Outcome watched = upgrades(watch);
+      assertThat(watched.exitCode()).as(watched.err()).isZero();
+      assertThat(watched.out()).contains("Handed over");
     }
   }
 

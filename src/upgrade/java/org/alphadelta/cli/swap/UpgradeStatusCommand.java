@@ -82,14 +82,14 @@ final class UpgradeStatusCommand extends AdnCommand {
   protected int run() throws IOException, ConfigException, InterruptedException {
     home = where.home().map(HomeFiles::requireHome);
     if (watches) {
-      watch();
+      watchUntilDone();
     } else {
       printOnce();
     }
     return ExitCode.DONE;
   }
 
-  private void connect() throws IOException, ConfigException {
+  private void findNode() throws IOException, ConfigException {
     node =
         home.isPresent()
             ? NodeOption.findRunningNode(home.get(), context())
@@ -109,7 +109,7 @@ final class UpgradeStatusCommand extends AdnCommand {
   }
 
   private void printOnce() throws IOException, ConfigException {
-    connect();
+    findNode();
     Optional<Journal> stopped = node.isEmpty() ? Optional.of(openJournal()) : Optional.empty();
     Supplier<Journal> journal = () -> stopped.orElseGet(() -> Journal.ofNode(node.orElseThrow()));
     UpgradesJson known = askNode().orElseGet(() -> readUpgrades(journal.get(), context().codecs()));
@@ -126,7 +126,7 @@ final class UpgradeStatusCommand extends AdnCommand {
     behind.ifPresent(this::printNote);
   }
 
-  private void watch() throws IOException, ConfigException, InterruptedException {
+  private void watchUntilDone() throws IOException, ConfigException, InterruptedException {
     List<UpgradeJson> known = pollAcrossHandover().upgrades();
     List<Hash> awaited = node.map(UpgradeStatusCommand::fetchOpenProposals).orElse(List.of());
     for (Hash open : awaited) {
@@ -146,27 +146,33 @@ final class UpgradeStatusCommand extends AdnCommand {
   /** A node does not answer while it becomes the mainnet build, and may get another port. */
   private UpgradesJson pollAcrossHandover()
       throws IOException, ConfigException, InterruptedException {
-    for (int failures = 0; ; Thread.sleep(Watch.INTERVAL)) {
+    int failures = 0;
+    for (boolean isFirst = true; ; isFirst = false) {
       try {
-        if (home.filter(RunningHandover::isUnderWay).isEmpty()) {
-          return poll();
-        }
+        return poll();
       } catch (OperatorError away) {
         boolean mayReturn =
             home.map(own -> isOnMainnet(own) && HomeLock.findHolder(own).isPresent())
                 .orElse(expectsHandover);
-        if (away.exitCode() != ExitCode.UNREACHABLE
-            || !(mayReturn || home.filter(RunningHandover::isUnderWay).isPresent())
-            || ++failures > MAX_POLLS_IN_HANDOVER) {
+        boolean waits = isHandingOver() || (mayReturn && ++failures <= MAX_POLLS_IN_HANDOVER);
+        if (away.exitCode() != ExitCode.UNREACHABLE || !waits) {
           throw away;
         }
+        if (isFirst) {
+          printNote("note: waiting for the mainnet build to answer.");
+        }
       }
+      Thread.sleep(Watch.INTERVAL);
     }
   }
 
+  private boolean isHandingOver() {
+    return home.filter(RunningHandover::isUnderWay).isPresent();
+  }
+
   private UpgradesJson poll() throws IOException, ConfigException {
-    connect();
-    if (node.isEmpty() && !isOnMainnet(home.orElseThrow())) {
+    findNode();
+    if (node.isEmpty() && (isHandingOver() || !isOnMainnet(home.orElseThrow()))) {
       throw new OperatorError(
           ExitCode.UNREACHABLE,
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
@@ -190,7 +196,7 @@ final class UpgradeStatusCommand extends AdnCommand {
   }
 
   private boolean isDoneOrFail(UpgradesJson json, List<Hash> awaited, NodeHttpClient running) {
-    boolean isDone = isDone(json, running) && home.filter(RunningHandover::isUnderWay).isEmpty();
+    boolean isDone = isDone(json, running) && !isHandingOver();
     // This comes second, because a rejection makes an earlier upgrade count as done.
     requireNotFailed(awaited, running);
     Optional<String> behind = describeIfLeftBehind(running);
