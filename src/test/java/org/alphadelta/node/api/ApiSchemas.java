@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.journal.NodeEvents;
+import org.alphadelta.node.api.admin.AccessRoutes;
 import org.alphadelta.node.api.admin.AdminRoutes;
 import org.alphadelta.node.api.http.Call;
 import org.alphadelta.node.api.http.HttpOperation;
@@ -28,7 +29,7 @@ public final class ApiSchemas {
   static final ApiSchemas PUBLIC =
       new ApiSchemas(RestServer.endpoints(NODE, NodeEvents.codecs(), List.of()));
   static final ApiSchemas ADMIN =
-      new ApiSchemas(new AdminRoutes(NODE, FakeNode.idleAccessRoutes()).endpoints());
+      new ApiSchemas(new AdminRoutes(NODE, AccessRoutes.forDocumentation()).endpoints());
 
   final List<HttpOperation> operations;
   final ObjectNode document;

@@ -394,7 +394,7 @@ public final class FakeNode implements NodePort {
     return new AccessRoutes(
         new AdminTokens(token, "m1", file),
         new AccessApi.HomeFactsJson("http://127.0.0.1:1", Optional.empty(), hasRemoteSigner),
-        idleAccessRoutes().process());
+        AccessRoutes.forDocumentation().process());
   }
 
   private final class OwnJournal implements JournalView {
@@ -587,13 +587,5 @@ public final class FakeNode implements NodePort {
     public Optional<Committee> committee(Hash hash) {
       return Optional.of(nextCommittee).filter(c -> c.hash().equals(hash));
     }
-  }
-
-  /** Returns routes that only describe themselves, for an OpenAPI document. */
-  static AccessRoutes idleAccessRoutes() {
-    return new AccessRoutes(
-        new AdminTokens(AdminTokens.generateToken(), "", Path.of("no-such-file")),
-        new AccessApi.HomeFactsJson("", Optional.empty(), false),
-        () -> new AccessApi.ProcessJson("", "", "", ""));
   }
 }

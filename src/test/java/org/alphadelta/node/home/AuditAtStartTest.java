@@ -16,12 +16,12 @@ import org.alphadelta.cli.JournalHome;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
 import org.alphadelta.core.PublicText;
+import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.JournalAnchor;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.journal.inspect.Histories;
 import org.alphadelta.journal.inspect.read.AkkaKey;
-import org.alphadelta.journal.inspect.read.Forgery;
 import org.alphadelta.journal.inspect.read.JournalFiles;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
@@ -52,7 +52,7 @@ class AuditAtStartTest {
     try (DB db = LevelEngine.NATIVE.open(home.journal())) {
       db.put(AkkaKey.encodeNameKey(NUMBER), Bytes.utf8("audit").toArray());
       db.put(AkkaKey.encodeRecordKey(NUMBER, 0), Longs.toByteArray(41));
-      db.put(AkkaKey.encodeRecordKey(NUMBER, 41), Forgery.envelopeOf(audit.getLast()));
+      db.put(AkkaKey.encodeRecordKey(NUMBER, 41), AkkaEnvelope.encode(audit.getLast()));
     }
     try (Stream<Path> files = Files.list(home.journal())) {
       tables = files.filter(file -> file.toString().endsWith(".sst")).sorted().toList();
@@ -64,7 +64,7 @@ class AuditAtStartTest {
   private void put(List<JournalRecord> records) throws IOException {
     try (DB db = LevelEngine.NATIVE.open(home.journal())) {
       records.forEach(
-          one -> db.put(AkkaKey.encodeRecordKey(NUMBER, one.sequence()), Forgery.envelopeOf(one)));
+          one -> db.put(AkkaKey.encodeRecordKey(NUMBER, one.sequence()), AkkaEnvelope.encode(one)));
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.alphadelta.Records;
 import org.alphadelta.core.codec.Canonical;
+import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.HashChain;
 import org.alphadelta.journal.HashLinked;
 import org.alphadelta.journal.JournalAnchor;
@@ -73,10 +74,10 @@ class JournalReadsTest {
     void to(DB db) {
       switch (this) {
         case NONE -> {}
-        case CHANGED -> db.put(key(3), Forgery.envelopeOf(changed(3)));
-        case REHASHED -> db.put(key(3), Forgery.envelopeOf(changed(3).withComputedLink()));
+        case CHANGED -> db.put(key(3), AkkaEnvelope.encode(changed(3)));
+        case REHASHED -> db.put(key(3), AkkaEnvelope.encode(changed(3).withComputedLink()));
         case LAST_REHASHED ->
-            db.put(key(RECORDS), Forgery.envelopeOf(changed(RECORDS).withComputedLink()));
+            db.put(key(RECORDS), AkkaEnvelope.encode(changed(RECORDS).withComputedLink()));
         case FIRST_LOST -> db.delete(key(1));
         case MIDDLE_LOST -> db.delete(key(3));
         case LAST_TWO_LOST -> {

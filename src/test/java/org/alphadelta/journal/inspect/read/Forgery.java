@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.alphadelta.core.Bytes;
 import org.alphadelta.core.Hash;
-import org.alphadelta.core.codec.CanonicalWriter;
-import org.alphadelta.journal.JournalFormat;
+import org.alphadelta.journal.AkkaEnvelope;
 import org.alphadelta.journal.JournalRecord;
 import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.leveldb.LevelEngine;
@@ -63,7 +61,7 @@ public final class Forgery {
       for (JournalRecord record : records) {
         int number = numbers.computeIfAbsent(record.stream(), name -> numbers.size() + FIRST);
         db.put(key(1, 0, number), record.stream().getBytes(StandardCharsets.UTF_8));
-        db.put(key(number, record.sequence(), 0), envelopeOf(record));
+        db.put(key(number, record.sequence(), 0), AkkaEnvelope.encode(record));
         db.put(
             key(number, 0, 0), ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
       }
@@ -82,7 +80,7 @@ public final class Forgery {
             JournalRecord record = records.next();
             int number = numbers.computeIfAbsent(record.stream(), name -> numbers.size() + FIRST);
             batch.put(key(1, 0, number), record.stream().getBytes(StandardCharsets.UTF_8));
-            batch.put(key(number, record.sequence(), 0), envelopeOf(record));
+            batch.put(key(number, record.sequence(), 0), AkkaEnvelope.encode(record));
             batch.put(
                 key(number, 0, 0),
                 ByteBuffer.allocate(Long.BYTES).putLong(record.sequence()).array());
@@ -135,21 +133,5 @@ public final class Forgery {
   public static void clear(Path journal) {
     FileDisk disk = new FileDisk();
     disk.list(journal).forEach(name -> disk.delete(journal.resolve(name)));
-  }
-
-  /** Wraps a record in an {@code AkkaPersistentMessage} of {@code journal.proto}. */
-  public static byte[] envelopeOf(JournalRecord record) {
-    Bytes payload =
-        new CanonicalWriter()
-            .uint(1, JournalFormat.SERIALIZER)
-            .bytes(2, record.canonical())
-            .text(3, JournalFormat.MANIFEST)
-            .toBytes();
-    return new CanonicalWriter()
-        .element(1, payload)
-        .uint(2, record.sequence())
-        .text(3, record.stream())
-        .toBytes()
-        .toArray();
   }
 }
