@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.alphadelta.core.Bytes;
 import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
@@ -21,11 +22,19 @@ import org.alphadelta.core.Signature;
 import org.alphadelta.core.SignerRefused;
 import org.alphadelta.core.SignerUnavailable;
 import org.alphadelta.core.ValidatorId;
+import org.alphadelta.core.chain.ChainId;
 import org.alphadelta.core.crypto.KeyPair;
 import org.alphadelta.core.crypto.NodeTls;
 import org.alphadelta.core.crypto.PublicKeyFile;
 import org.alphadelta.core.crypto.ValidatorKeyFiles;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.runtime.Pairs;
+import org.alphadelta.protocol.genesis.GenesisGenerator;
+import org.alphadelta.protocol.governance.Actors;
+import org.alphadelta.protocol.ledger.BlockStore;
+import org.alphadelta.protocol.ledger.ChainOrigin;
+import org.alphadelta.signer.ChainChannel;
+import org.alphadelta.signer.SignerChannels;
 import org.alphadelta.signer.SignerConnection;
 import org.alphadelta.signer.SignerFrame;
 import org.alphadelta.signer.SignerMessage;
@@ -138,6 +147,24 @@ class SignerLinkTest {
     assertThat(answeredWith(new SignerMessage.Signed(valid))).isEqualTo(valid);
     assertThatThrownBy(() -> answeredWith(new SignerMessage.Signed(linkKey.sign(MESSAGE))))
         .isInstanceOf(SignerUnavailable.class);
+  }
+
+  /** Consensus skips the check of a signature for which its channel vouches. */
+  @Test
+  void vouchesForNoSignatureOfConsensus() throws IOException {
+    ChainOrigin origin =
+        GenesisGenerator.origin(Pairs.testnet(Actors.committee(1, 0), 1000).alpha());
+    ChainChannel channel =
+        SignerChannels.of(Optional.of(link.keys())).orElseThrow().open(origin, this::readNoBlocks);
+    try (SignerConnection signer = hello(validator.publicKey())) {
+      next(signer, SignerMessage.Ping.class);
+      assertThat(channel.requestSigningState(Optional.empty()).poll()).isEmpty();
+      assertThat(channel.vouchesForSignatures()).isFalse();
+    }
+  }
+
+  private <T> Optional<T> readNoBlocks(ChainId chain, Function<BlockStore, Optional<T>> reading) {
+    return Optional.empty();
   }
 
   @Test

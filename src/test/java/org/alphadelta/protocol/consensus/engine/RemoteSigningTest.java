@@ -62,6 +62,7 @@ class RemoteSigningTest {
     AWAY,
     SLOW,
     LOSING,
+    FORGING,
     REFUSING
   }
 
@@ -107,8 +108,9 @@ class RemoteSigningTest {
         throw new SignerRefused(Rejection.of("no", "No."));
       }
       asked.add(request);
+      PublicKey key = stage.keys.get(mood == Mood.FORGING ? 0 : 3);
       Signature signature =
-          EngineStage.sign(stage.keys.get(3), request.message().signingBytes(EngineStage.CHAIN));
+          EngineStage.sign(key, request.message().signingBytes(EngineStage.CHAIN));
       OwnMessage signed = request.toSignedMessage(signature);
       HeightMemory memory = state.memory().with(signed);
       state = state.withSigned(signed).with(request.polka().map(memory::withLock).orElse(memory));
@@ -576,6 +578,15 @@ class RemoteSigningTest {
     startedWhile(Mood.PROMPT).elapses(TimeoutKind.PROPOSE, 0);
     assertThat(answered()).isEmpty();
     assertThat(asked).isEmpty();
+  }
+
+  @Test
+  void withholdsAnAnswerThatAnotherKeyHasSigned() {
+    proposedWhile(Mood.FORGING).on(new EngineInput.AskSigner());
+    assertThat(asked).hasSize(1);
+    assertThat(stage.votesSaid()).isEmpty();
+    assertThat(stage.effects())
+        .contains(new Effect.Withheld(ConsensusRejections.badSignature(stage.keys.get(3))));
   }
 
   @Test
