@@ -151,10 +151,12 @@ final class ArchiveKeeper {
       failedUntilMillis = Long.MIN_VALUE;
       return Optional.empty();
     }
+    if (PortCheck.isFree(BindHosts.forPeers(config), peerPort)) {
+      return runChild();
+    }
     // Several nodes of one machine take turns, because peers try only one port. That is no failure.
-    return PortCheck.isFree(BindHosts.forPeers(config), peerPort)
-        ? runChild()
-        : Optional.of("port " + peerPort + " is taken");
+    failedUntilMillis = Long.MIN_VALUE;
+    return Optional.of("port " + peerPort + " is taken");
   }
 
   private boolean hasChains() {

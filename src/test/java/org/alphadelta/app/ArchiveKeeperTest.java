@@ -2,6 +2,8 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +44,34 @@ class ArchiveKeeperTest {
     assertThat(thread.join(PATIENCE)).isTrue();
     assertThat(directory.resolve("adn.ran")).hasContent("--archive");
     assertThat(keeper.hasFailed()).as("after an orderly end").isFalse();
+  }
+
+  @Test
+  void aFailureEndsWhenOnlyTheTurnForThePortIsMissing(@TempDir Path directory) throws Exception {
+    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("home")));
+    Files.createSymbolicLink(home.archive().root(), directory.resolve("share"));
+    HomeLayout away = new HomeLayout(directory.resolve("away"));
+    Files.createDirectories(away.chains().resolve("testnet-g0-1234"));
+    Files.createFile(away.currentPairFile());
+    NodeConfig config =
+        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+      ArchiveKeeper keeper =
+          new ArchiveKeeper(
+              new Launcher(directory.resolve("adn")), config, other.getLocalPort(), 0);
+      Thread thread =
+          Thread.ofPlatform().daemon().start(() -> keeper.keepRunning(Duration.ofMillis(20)));
+      try {
+        assertThat(Waiting.until(PATIENCE, keeper::hasFailed)).isTrue();
+
+        Files.move(away.root(), directory.resolve("share"));
+
+        assertThat(Waiting.until(PATIENCE, () -> !keeper.hasFailed())).isTrue();
+      } finally {
+        thread.interrupt();
+        thread.join();
+      }
+    }
   }
 
   @Test
