@@ -136,7 +136,9 @@ final class ArchiveKeeper {
       }
     } catch (IOException | InterruptedException | RuntimeException failure) {
       failedUntilMillis = Long.MAX_VALUE;
-      warn("the archive cannot be started: " + failure.getMessage());
+      warn(
+          "the archive stays stopped until this node starts again, because it cannot be started: "
+              + failure.getMessage());
     }
   }
 

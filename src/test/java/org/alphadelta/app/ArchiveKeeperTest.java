@@ -2,11 +2,15 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.core.log.UpkeepTask;
@@ -17,6 +21,7 @@ import org.alphadelta.node.config.NodeConfig;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 class ArchiveKeeperTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -89,5 +94,31 @@ class ArchiveKeeperTest {
 
     assertThat(Waiting.until(PATIENCE, () -> !upkeep.failures().isEmpty())).isTrue();
     assertThat(upkeep.failures().getFirst().task()).isEqualTo(UpkeepTask.ARCHIVE);
+  }
+
+  @Test
+  void theLogSaysThatALaunchIsNotRepeated(@TempDir Path directory) throws Exception {
+    HomeLayout home = new HomeLayout(directory);
+    Files.createDirectories(home.archive().chains().resolve("testnet-g0-1234"));
+    Files.createFile(home.archive().currentPairFile());
+    NodeConfig config =
+        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+    Path missing = directory.resolve("adn");
+    ArchiveKeeper keeper = new ArchiveKeeper(new Launcher(missing), config, 0, 0);
+    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    root.addAppender(log);
+    try {
+      keeper.keepRunning(Duration.ZERO);
+    } finally {
+      root.detachAppender(log);
+    }
+
+    assertThat(keeper.hasFailed()).isTrue();
+    assertThat(List.copyOf(log.list))
+        .map(ILoggingEvent::getFormattedMessage)
+        .anySatisfy(
+            line -> assertThat(line).contains(missing.toString(), "until this node starts again"));
   }
 }
