@@ -22,9 +22,13 @@ import org.alphadelta.core.PublicText;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.core.log.UpkeepTask;
+import org.alphadelta.node.api.http.BindFailure;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.config.BuildInfo;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.operator.client.NodeHttpClient;
+import org.alphadelta.storage.chain.ChainPointer;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.alphadelta.storage.disk.ReadOnlyDisk;
 import org.alphadelta.storage.disk.Volumes;
@@ -41,6 +45,7 @@ final class ArchiveKeeper {
   private static final Pattern PORTS = Pattern.compile("(\\d{1,5}) +(\\d{1,5})");
   private static final int MAX_PORT = 65_535;
   private static final Duration PAUSE = Duration.ofSeconds(15);
+  private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(10);
   private static final Duration STOP_PATIENCE = Duration.ofSeconds(30);
 
   /** Somebody has stopped the archive, which is no failure. */
@@ -153,12 +158,36 @@ final class ArchiveKeeper {
       failedUntilMillis = Long.MIN_VALUE;
       return Optional.empty();
     }
-    if (PortCheck.isFree(BindHosts.forPeers(config), peerPort)) {
+    Optional<BindFailure> unusable =
+        PortCheck.findBindFailure(BindHosts.forPeers(config), peerPort);
+    if (unusable.isEmpty()) {
       return runChild();
     }
     // Several nodes of one machine take turns, because peers try only one port. That is no failure.
-    failedUntilMillis = Long.MIN_VALUE;
-    return Optional.of("port " + peerPort + " is taken");
+    if (restPort != 0 && isServedByAnotherProcess()) {
+      failedUntilMillis = Long.MIN_VALUE;
+      return Optional.of("another process serves its chains, and port " + peerPort + " is taken");
+    }
+    failedUntilMillis = Long.MAX_VALUE;
+    return Optional.of(unusable.get().getMessage() + " " + VARIABLE + " sets the archive's ports.");
+  }
+
+  private boolean isServedByAnotherProcess() {
+    try {
+      NodeHttpClient other = NodeHttpClient.at(config.rest().localUrl(restPort));
+      try {
+        PairJson served = other.get("/network/genesis/hash", PairJson.class, ANSWER_PATIENCE);
+        return new ChainPointer(new ReadOnlyDisk(), archive)
+            .readIfIntact()
+            .map(PairJson::of)
+            .filter(served::equals)
+            .isPresent();
+      } finally {
+        other.shutdown();
+      }
+    } catch (OperatorError noArchive) {
+      return false;
+    }
   }
 
   private boolean hasChains() {

@@ -44,14 +44,10 @@ final class PortCheck {
   }
 
   static boolean isBindable(String host) {
-    return isFree(host, ANY_PORT);
+    return findBindFailure(host, ANY_PORT).isEmpty();
   }
 
-  static boolean isFree(String host, int port) {
-    return findBindFailure(host, port).isEmpty();
-  }
-
-  private static Optional<BindFailure> findBindFailure(String host, int port) {
+  static Optional<BindFailure> findBindFailure(String host, int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true); // connections of the previous process may still linger
       InetSocketAddress address = new InetSocketAddress(host, port);

@@ -2,48 +2,52 @@ package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.alphadelta.core.Hash;
+import org.alphadelta.core.chain.GenesisPairId;
+import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.json.GenesisApi.PairJson;
+import org.alphadelta.node.api.json.Json;
+import org.alphadelta.node.config.ConfigException;
 import org.alphadelta.node.config.ConfigLoader;
 import org.alphadelta.node.config.Launcher;
 import org.alphadelta.node.config.NodeConfig;
+import org.alphadelta.storage.chain.ChainPointer;
+import org.alphadelta.storage.disk.FileDisk;
 import org.alphadelta.storage.disk.HomeLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class ArchiveKeeperTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
+  private static final GenesisPairId OLD_CHAINS =
+      new GenesisPairId(
+          NetworkId.TESTNET, 0, Hash.ofHex("a".repeat(64)), Hash.ofHex("d".repeat(64)));
+
+  @TempDir private Path directory;
 
   @Test
-  void anArchiveWhoseVolumeComesLateIsStartedThen(@TempDir Path directory) throws Exception {
-    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("home")));
-    Files.createSymbolicLink(home.archive().root(), directory.resolve("share"));
+  void anArchiveWhoseVolumeComesLateIsStartedThen() throws Exception {
+    Files.createSymbolicLink(archive().root(), directory.resolve("share"));
     HomeLayout away = new HomeLayout(directory.resolve("away"));
-    Files.createDirectories(away.chains().resolve("testnet-g0-1234"));
-    Files.createFile(away.currentPairFile());
-    Path script = Files.writeString(directory.resolve("adn"), "#!/bin/sh\necho $2 >\"$0.ran\"\n");
-    assertThat(script.toFile().setExecutable(true)).isTrue();
-    NodeConfig config =
-        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
-    ArchiveKeeper keeper = new ArchiveKeeper(new Launcher(script), config, 0, 0);
+    createChains(away);
+    writeLauncher("echo $2 >\"$0.ran\"");
+    ArchiveKeeper keeper = keeper(0, 0);
 
-    Thread thread =
-        Thread.ofPlatform().daemon().start(() -> keeper.keepRunning(Duration.ofMillis(20)));
-    Set<Thread.State> afterATry = Set.of(Thread.State.TIMED_WAITING, Thread.State.TERMINATED);
-    assertThat(Waiting.until(PATIENCE, () -> afterATry.contains(thread.getState()))).isTrue();
-    assertThat(keeper.hasFailed()).isTrue();
+    Thread thread = runInBackground(keeper);
+    assertThat(Waiting.until(PATIENCE, keeper::hasFailed)).isTrue();
     Files.move(away.root(), directory.resolve("share"));
 
     assertThat(thread.join(PATIENCE)).isTrue();
@@ -52,73 +56,96 @@ class ArchiveKeeperTest {
   }
 
   @Test
-  void aFailureEndsWhenOnlyTheTurnForThePortIsMissing(@TempDir Path directory) throws Exception {
-    HomeLayout home = new HomeLayout(Files.createDirectory(directory.resolve("home")));
-    Files.createSymbolicLink(home.archive().root(), directory.resolve("share"));
-    HomeLayout away = new HomeLayout(directory.resolve("away"));
-    Files.createDirectories(away.chains().resolve("testnet-g0-1234"));
-    Files.createFile(away.currentPairFile());
-    NodeConfig config =
-        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
-    try (ServerSocket other = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-      ArchiveKeeper keeper =
-          new ArchiveKeeper(
-              new Launcher(directory.resolve("adn")), config, other.getLocalPort(), 0);
-      Thread thread =
-          Thread.ofPlatform().daemon().start(() -> keeper.keepRunning(Duration.ofMillis(20)));
-      try {
-        assertThat(Waiting.until(PATIENCE, keeper::hasFailed)).isTrue();
+  void aPortThatAnotherProgramHasTakenIsAFailureUntilItIsFree() throws Exception {
+    createChains(archive());
+    writeLauncher("exit 0");
+    ArchiveKeeper keeper;
+    Thread thread;
+    try (ServerSocket other = new ServerSocket(0, 1, LOOPBACK)) {
+      keeper = keeper(other.getLocalPort(), 0);
+      thread = runInBackground(keeper);
+      assertThat(Waiting.until(PATIENCE, keeper::hasFailed)).isTrue();
+    }
 
-        Files.move(away.root(), directory.resolve("share"));
+    assertThat(thread.join(PATIENCE)).isTrue();
+    assertThat(keeper.hasFailed()).isFalse();
+  }
 
-        assertThat(Waiting.until(PATIENCE, () -> !keeper.hasFailed())).isTrue();
-      } finally {
-        thread.interrupt();
-        thread.join();
-      }
+  @Test
+  void aTakenPortIsNoFailureWhileAnArchiveOfTheSameChainsAnswers() throws Exception {
+    createChains(archive());
+    AtomicReference<GenesisPairId> served =
+        new AtomicReference<>(
+            new GenesisPairId(
+                NetworkId.TESTNET, 0, Hash.ofHex("b".repeat(64)), OLD_CHAINS.delta()));
+    HttpServer other = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+    other.createContext(
+        "/network/genesis/hash",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write(Json.write(PairJson.of(served.get())).toArray());
+          }
+        });
+    other.start();
+    ArchiveKeeper keeper = keeper(other.getAddress().getPort(), other.getAddress().getPort());
+    Thread thread = runInBackground(keeper);
+    try {
+      assertThat(Waiting.until(PATIENCE, keeper::hasFailed)).as("for other chains").isTrue();
+
+      served.set(OLD_CHAINS);
+
+      assertThat(Waiting.until(PATIENCE, () -> !keeper.hasFailed())).isTrue();
+    } finally {
+      thread.interrupt();
+      thread.join();
+      other.stop(0);
     }
   }
 
   @Test
-  void anArchiveThatRefusesToStartShowsInTheStatus(@TempDir Path directory) throws Exception {
-    HomeLayout home = new HomeLayout(directory);
-    Files.createDirectories(home.archive().chains().resolve("testnet-g0-1234"));
-    Files.createFile(home.archive().currentPairFile());
-    Path script = Files.writeString(directory.resolve("adn"), "#!/bin/sh\nexit 10\n");
-    assertThat(script.toFile().setExecutable(true)).isTrue();
-    NodeConfig config =
-        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+  void anArchiveThatRefusesToStartShowsInTheStatus() throws Exception {
+    createChains(archive());
+    writeLauncher("exit 10");
     Upkeep upkeep = new Upkeep();
 
-    new ArchiveKeeper(new Launcher(script), config, 0, 0).start(upkeep);
+    keeper(0, 0).start(upkeep);
 
     assertThat(Waiting.until(PATIENCE, () -> !upkeep.failures().isEmpty())).isTrue();
     assertThat(upkeep.failures().getFirst().task()).isEqualTo(UpkeepTask.ARCHIVE);
   }
 
   @Test
-  void theLogSaysThatALaunchIsNotRepeated(@TempDir Path directory) throws Exception {
-    HomeLayout home = new HomeLayout(directory);
-    Files.createDirectories(home.archive().chains().resolve("testnet-g0-1234"));
-    Files.createFile(home.archive().currentPairFile());
-    NodeConfig config =
-        ConfigLoader.loadFromText(home, "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
-    Path missing = directory.resolve("adn");
-    ArchiveKeeper keeper = new ArchiveKeeper(new Launcher(missing), config, 0, 0);
-    Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
-    ListAppender<ILoggingEvent> log = new ListAppender<>();
-    log.start();
-    root.addAppender(log);
-    try {
-      keeper.keepRunning(Duration.ZERO);
-    } finally {
-      root.detachAppender(log);
-    }
+  void aMissingLauncherIsAFailureThatIsNotTriedAgain() throws Exception {
+    createChains(archive());
+    ArchiveKeeper keeper = keeper(0, 0);
 
+    assertThat(runInBackground(keeper).join(PATIENCE)).isTrue();
     assertThat(keeper.hasFailed()).isTrue();
-    assertThat(List.copyOf(log.list))
-        .map(ILoggingEvent::getFormattedMessage)
-        .anySatisfy(
-            line -> assertThat(line).contains(missing.toString(), "until this node starts again"));
+  }
+
+  private HomeLayout archive() {
+    return new HomeLayout(directory).archive();
+  }
+
+  private static void createChains(HomeLayout archive) throws IOException {
+    Files.createDirectories(archive.pair(OLD_CHAINS));
+    new ChainPointer(new FileDisk(), archive).pointAt(OLD_CHAINS);
+  }
+
+  private void writeLauncher(String command) throws IOException {
+    Path script = Files.writeString(directory.resolve("adn"), "#!/bin/sh\n" + command + "\n");
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+  }
+
+  private ArchiveKeeper keeper(int peerPort, int restPort) throws ConfigException {
+    NodeConfig config =
+        ConfigLoader.loadFromText(
+            new HomeLayout(directory), "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+    return new ArchiveKeeper(new Launcher(directory.resolve("adn")), config, peerPort, restPort);
+  }
+
+  private static Thread runInBackground(ArchiveKeeper keeper) {
+    return Thread.ofPlatform().daemon().start(() -> keeper.keepRunning(Duration.ofMillis(20)));
   }
 }
