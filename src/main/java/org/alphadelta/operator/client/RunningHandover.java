@@ -17,16 +17,16 @@ public final class RunningHandover {
 
   /**
    * Returns whether a process is at work on a home that points to mainnet and still has its old
-   * chains. That process keeps its id, but holds no lock while it changes its program. A node that
-   * has opened its ports there since is an archive.
+   * chains. That process keeps its id, but holds no lock while it changes its program. An archive
+   * or a command that holds such a home counts too.
    */
   public static boolean isUnderWay(HomeLayout home) {
     Disk disk = new ReadOnlyDisk();
     long pointedMillis = home.currentPairFile().toFile().lastModified();
-    boolean isRecent = InstantSource.system().millis() - pointedMillis < MAX_GAP.toMillis();
+    boolean isRecent =
+        Math.abs(InstantSource.system().millis() - pointedMillis) < MAX_GAP.toMillis();
     return MainnetHandover.findMainnetPair(disk, home).isPresent()
         && home.pairNames(disk).stream().anyMatch(name -> name.matches("(dev|test)net-g.*"))
-        && home.adminFile().toFile().lastModified() <= pointedMillis
         && (HomeLock.findHolder(home).isPresent()
             || (isRecent && HomeLock.isLastHolderAlive(home)));
   }

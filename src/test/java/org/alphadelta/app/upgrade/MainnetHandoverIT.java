@@ -276,8 +276,20 @@ public class MainnetHandoverIT {
     Files.writeString(home.lockFile(), "1\n");
     assertThat(upgrades(watch).out()).contains("Handed over");
 
+    // The clock has been set back since the handover.
+    Files.setLastModifiedTime(
+        home.currentPairFile(), FileTime.from(Instant.now().plusSeconds(3600)));
+    assertThat(upgrades("status", "--home", home.root().toString()).out()).contains("stopped");
     try (Adn.RunningNode node = testnet(home.root(), "watched-archive", "--archive")) {
       SoleValidator.of(home.root()).until(node, "/v1/upgrades", a -> a.status() == 200);
+      assertThat(
+              SoleValidator.of(home.root())
+                  .get(node, "/network/genesis/hash")
+                  .body()
+                  .path("network")
+                  .asString())
+          .as("what the keeper of another archive asks")
+          .isEqualTo("testnet");
       Adn.Outcome watched = upgrades(watch);
       assertThat(watched.exitCode()).as(watched.err()).isZero();
       assertThat(watched.out()).contains("Handed over");

@@ -78,6 +78,9 @@ final class UpgradeStatusCommand extends AdnCommand {
 
   private boolean expectsHandover;
 
+  /** Whether the last answer came from the build that the mainnet build is about to replace. */
+  private boolean isLeaving;
+
   @Override
   protected int run() throws IOException, ConfigException, InterruptedException {
     home = where.home().map(HomeFiles::requireHome);
@@ -178,6 +181,8 @@ final class UpgradeStatusCommand extends AdnCommand {
           "node unreachable: the node is stopped. Start it, or leave out --watch.");
     }
     Optional<UpgradesJson> answer = askNode();
+    // An archive may hold such a home too, but it runs no upgrades, and so names none.
+    isLeaving = answer.isPresent() && isHandingOver();
     UpgradesJson json =
         answer.isPresent() ? answer.get() : readUpgrades(openJournal(), context().codecs());
     expectsHandover =
@@ -196,7 +201,7 @@ final class UpgradeStatusCommand extends AdnCommand {
   }
 
   private boolean isDoneOrFail(UpgradesJson json, List<Hash> awaited, NodeHttpClient running) {
-    boolean isDone = isDone(json, running) && !isHandingOver();
+    boolean isDone = isDone(json, running) && !isLeaving;
     // This comes second, because a rejection makes an earlier upgrade count as done.
     requireNotFailed(awaited, running);
     Optional<String> behind = describeIfLeftBehind(running);
