@@ -87,6 +87,19 @@ class TwoCommandsIT {
   }
 
   @Test
+  void aChainThatIsTooYoungRefusesBeforeTheReviewButAllowsADraft() throws IOException {
+    LiveNetwork network = LiveNetwork.found(directory, 1, ChainTiming.ON_DEMAND);
+    LiveMember node = network.members().getFirst();
+    network.start(node);
+    await("Alpha", () -> node.ask("/network/alpha/height/latest").isPresent());
+    Path draft = directory.resolve("draft");
+
+    assertRefusedAtOnce(type(node, "upgrade propose --yes"), "too-early");
+    json(node, "upgrade propose --out %s", draft);
+    assertRefusedAtOnce(type(node, "proposal submit %s", draft), "too-early");
+  }
+
+  @Test
   void eachStepSaysWhatItMeansAndItsAdviceWorks() throws IOException {
     LiveMember node = start(1).members().getFirst();
     assertThat(type(node, "upgrade propose --yes --activate-in 1blocks").err())

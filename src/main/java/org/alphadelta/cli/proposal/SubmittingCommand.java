@@ -52,6 +52,7 @@ public abstract class SubmittingCommand extends ProposalRequest {
   protected final int reviewAndSubmit(UpgradeDraft draft, ProposalSource source)
       throws IOException, ConfigException, InterruptedException {
     NodeHttpClient admin = adminClient();
+    throwIfRefused(source.checkNotTooEarly());
     throwIfRefused(
         proposalLookup().fetchProposals("", 0, 0).stream()
             .filter(one -> one.status() == ProposalStatus.OPEN)

@@ -56,6 +56,13 @@ public record ProposalSource(
     return chains.parameters(ChainKind.ALPHA);
   }
 
+  /** Returns a rejection if the next block is too early for any proposal. It needs a node. */
+  public Optional<Rejection> checkNotTooEarly() {
+    long next = forecast.height() + 1;
+    long gate = chains.pair().alpha().header().deltaMinAlphaBlocks();
+    return next <= gate ? Optional.of(GovernanceRejections.tooEarly(next, gate)) : Optional.empty();
+  }
+
   public List<RivalJson> fetchRivals(ProposalTerms draft) {
     return node.map(ProposalLookup::new)
         .map(lookup -> lookup.fetchRivals(DecisionOrder.ofDraft(draft), forecast))
