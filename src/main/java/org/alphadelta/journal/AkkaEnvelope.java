@@ -24,6 +24,7 @@ public record AkkaEnvelope(
   private static final int SERIALIZER_ID = 1;
   private static final int CONTENT = 2;
   private static final int MANIFEST = 3;
+  private static final Bytes RECORD_MANIFEST = Bytes.utf8(JournalFormat.MANIFEST);
 
   /**
    * Parses an envelope and skips unknown fields. The layout is {@code AkkaPersistentMessage} in
@@ -100,7 +101,6 @@ public record AkkaEnvelope(
 
   /** Returns whether the payload is a journal record. */
   public boolean holdsRecord() {
-    return serializer == JournalFormat.SERIALIZER
-        && manifest.equals(Bytes.utf8(JournalFormat.MANIFEST));
+    return serializer == JournalFormat.SERIALIZER && manifest.equals(RECORD_MANIFEST);
   }
 }
