@@ -27,6 +27,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.alphadelta.cli.AdnCommand;
@@ -392,6 +393,7 @@ final class DumpCommand extends AdnCommand {
   private static void zip(Path folder, OutputStream bytes) throws IOException {
     try (Stream<Path> all = Files.walk(folder);
         ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(bytes))) {
+      zip.setLevel(Deflater.BEST_SPEED); // A journal is half hashes, which no effort shrinks.
       for (Path part : all.filter(Files::isRegularFile).sorted().toList()) {
         zip.putNextEntry(new ZipEntry(folder.relativize(part).toString()));
         Files.copy(part, zip);
