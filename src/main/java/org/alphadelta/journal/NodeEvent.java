@@ -268,7 +268,8 @@ public sealed interface NodeEvent extends Canonical {
       height = height.filter(some -> some > 0); // the encoding omits a zero
       subject = truncate(subject);
       sentence = truncate(sentence);
-      validators = validators.stream().limit(Committee.MAX_MEMBERS).toList();
+      validators =
+          List.copyOf(validators.subList(0, Math.min(validators.size(), Committee.MAX_MEMBERS)));
     }
 
     @Override

@@ -182,11 +182,13 @@ public final class JournalVerifier {
     /** Verifies one stream from its first entry to its last. */
     private final class StreamWalk {
       private final String stream;
+      private final String manifestPrefix;
       private long sequence;
       private Hash link = JournalRecord.NOTHING_BEFORE;
 
       private StreamWalk(String stream) {
         this.stream = stream;
+        this.manifestPrefix = Streams.storedName(stream).split("-", 2)[0] + ".";
       }
 
       private void verifyStream(RecordSource source) {
@@ -261,9 +263,7 @@ public final class JournalVerifier {
             boolean belongs =
                 Streams.isAudit(stream)
                     ? known.event() instanceof AdminEvent
-                    : record
-                        .manifest()
-                        .startsWith(Streams.storedName(stream).split("-", 2)[0] + ".");
+                    : record.manifest().startsWith(manifestPrefix);
             if (!belongs) {
               reportWrong(
                   sequence,
