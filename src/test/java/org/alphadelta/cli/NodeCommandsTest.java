@@ -699,18 +699,19 @@ class NodeCommandsTest {
     return InputFile.read(directory.resolve("genesis/genesis.pair"), GenesisPair.CODEC);
   }
 
-  /** Serves the chains at height 1, and writes a file of terms apart from its genesis. */
+  /** Serves chains that take proposals, and writes a file of terms apart from its genesis. */
   private Path draft(GenesisPair source) throws IOException {
     ChainIdJson alpha = ChainIdJson.of(source.id().chain(ChainKind.ALPHA));
+    long height = source.alpha().header().deltaMinAlphaBlocks();
     serveGenesis(source);
     node.on(
             "GET /network/alpha/height/latest",
-            new HeadJson(alpha, 1, source.alpha().hash(), Optional.empty()))
+            new HeadJson(alpha, height, source.alpha().hash(), Optional.empty()))
         .on(
             "GET /testnet/alpha/committee/latest?generation=0",
             new CommitteeAtJson(
                 alpha,
-                1,
+                height,
                 CommitteeJson.of(NetworkId.TESTNET, source.committee()),
                 source.committee().canonical()));
     GenesisPair target = Pairs.successor(source, 3, 7);
