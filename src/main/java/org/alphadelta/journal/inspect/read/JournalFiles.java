@@ -98,16 +98,12 @@ public record JournalFiles(
 
   @Override
   public void skim(String stream, Predicate<SkimmedRecord> goesOn) {
-    walk(
-        stream,
-        1,
-        entry ->
-            entry.key().length == AkkaKey.BYTES
-                && entry
-                    .value()
-                    .flatMap(value -> SkimmedRecord.of(AkkaKey.of(entry.key()).sequence(), value))
-                    .filter(goesOn)
-                    .isPresent());
+    Skimming skimming = new Skimming(goesOn);
+    // A compaction may delete a table before a walk reaches it. The next walk finds the new one.
+    for (long from = 0; from < skimming.next && skimming.isWanted; ) {
+      from = skimming.next;
+      walk(stream, from, skimming);
+    }
   }
 
   /** Like {@link #skim}, for a journal that its node is writing. */
@@ -132,6 +128,29 @@ public record JournalFiles(
         // refused opening.
         StoreDamage.of(failure);
       }
+    }
+  }
+
+  /** Offers consecutive records, and ends a walk at anything else. */
+  private static final class Skimming implements LevelEntries.Visitor {
+    private final Predicate<SkimmedRecord> goesOn;
+    private long next = 1;
+    private boolean isWanted = true;
+
+    private Skimming(Predicate<SkimmedRecord> goesOn) {
+      this.goesOn = goesOn;
+    }
+
+    @Override
+    public boolean visit(LevelEntries.Entry entry) {
+      if (entry.key().length != AkkaKey.BYTES || AkkaKey.of(entry.key()).sequence() != next) {
+        return false;
+      }
+      Optional<SkimmedRecord> record =
+          entry.value().flatMap(value -> SkimmedRecord.of(next, value));
+      isWanted = record.filter(goesOn).isPresent();
+      next++;
+      return isWanted;
     }
   }
 
