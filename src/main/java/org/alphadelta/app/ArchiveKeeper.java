@@ -19,9 +19,11 @@ import org.alphadelta.core.ExitCode;
 import org.alphadelta.core.MonotonicClock;
 import org.alphadelta.core.OperatorError;
 import org.alphadelta.core.PublicText;
+import org.alphadelta.core.crypto.PemTls;
 import org.alphadelta.core.log.LogCode;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.core.log.UpkeepTask;
+import org.alphadelta.node.api.RestSettings;
 import org.alphadelta.node.api.http.BindFailure;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.config.BuildInfo;
@@ -174,7 +176,11 @@ final class ArchiveKeeper {
 
   private boolean isServedByAnotherProcess() {
     try {
-      NodeHttpClient other = NodeHttpClient.at(config.rest().localUrl(restPort));
+      // A certificate rarely names the local address, but a machine's nodes usually share one.
+      NodeHttpClient other =
+          NodeHttpClient.withPinnedCertificate(
+              config.rest().localUrl(restPort),
+              RestSettings.of(config).tls().map(PemTls::fingerprint));
       try {
         PairJson served = other.get("/network/genesis/hash", PairJson.class, ANSWER_PATIENCE);
         return new ChainPointer(new ReadOnlyDisk(), archive)

@@ -1,8 +1,11 @@
 package org.alphadelta.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +20,7 @@ import org.alphadelta.core.chain.NetworkId;
 import org.alphadelta.core.log.Upkeep;
 import org.alphadelta.core.log.UpkeepTask;
 import org.alphadelta.harness.Waiting;
+import org.alphadelta.node.api.RestSettings;
 import org.alphadelta.node.api.json.GenesisApi.PairJson;
 import org.alphadelta.node.api.json.Json;
 import org.alphadelta.node.config.ConfigException;
@@ -73,12 +77,31 @@ class ArchiveKeeperTest {
 
   @Test
   void aTakenPortIsNoFailureWhileAnArchiveOfTheSameChainsAnswers() throws Exception {
+    assertFailsUntilTheSameChainsAreServed(
+        HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0), config(""));
+  }
+
+  @Test
+  void anArchiveWithThisNodesCertificateIsAskedThoughNoAuthorityVouchesForIt() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "no OpenSSL");
+    String create = "openssl req -x509 -newkey ed25519 -nodes -subj /CN=node -keyout key -out pem";
+    Process openssl = new ProcessBuilder(create.split(" ")).directory(directory.toFile()).start();
+    assertThat(openssl.waitFor()).isZero();
+    NodeConfig config = config("adn.rest.tls { certificate-file = pem, key-file = key }");
+    HttpsServer other = HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+    other.setHttpsConfigurator(
+        new HttpsConfigurator(RestSettings.of(config).tls().orElseThrow().context()));
+
+    assertFailsUntilTheSameChainsAreServed(other, config);
+  }
+
+  private void assertFailsUntilTheSameChainsAreServed(HttpServer other, NodeConfig config)
+      throws Exception {
     createChains(archive());
     AtomicReference<GenesisPairId> served =
         new AtomicReference<>(
             new GenesisPairId(
                 NetworkId.TESTNET, 0, Hash.ofHex("b".repeat(64)), OLD_CHAINS.delta()));
-    HttpServer other = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
     other.createContext(
         "/network/genesis/hash",
         exchange -> {
@@ -88,7 +111,8 @@ class ArchiveKeeperTest {
           }
         });
     other.start();
-    ArchiveKeeper keeper = keeper(other.getAddress().getPort(), other.getAddress().getPort());
+    int port = other.getAddress().getPort();
+    ArchiveKeeper keeper = keeper(config, port, port);
     Thread thread = runInBackground(keeper);
     try {
       assertThat(Waiting.until(PATIENCE, keeper::hasFailed)).as("for other chains").isTrue();
@@ -139,9 +163,15 @@ class ArchiveKeeperTest {
   }
 
   private ArchiveKeeper keeper(int peerPort, int restPort) throws ConfigException {
-    NodeConfig config =
-        ConfigLoader.loadFromText(
-            new HomeLayout(directory), "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"");
+    return keeper(config(""), peerPort, restPort);
+  }
+
+  private NodeConfig config(String more) throws ConfigException {
+    return ConfigLoader.loadFromText(
+        new HomeLayout(directory), "adn.network = mainnet, adn.p2p.host = \"127.0.0.1\"\n" + more);
+  }
+
+  private ArchiveKeeper keeper(NodeConfig config, int peerPort, int restPort) {
     return new ArchiveKeeper(new Launcher(directory.resolve("adn")), config, peerPort, restPort);
   }
 
