@@ -26,8 +26,15 @@ public final class RunningHandover {
     boolean isRecent =
         Math.abs(InstantSource.system().millis() - pointedMillis) < MAX_GAP.toMillis();
     return MainnetHandover.findMainnetPair(disk, home).isPresent()
-        && home.pairNames(disk).stream().anyMatch(name -> name.matches("(dev|test)net-g.*"))
+        && hasOldChains(disk, home)
         && (HomeLock.findHolder(home).isPresent()
             || (isRecent && HomeLock.isLastHolderAlive(home)));
+  }
+
+  /** A folder without a genesis, such as a mount point, stays behind after the handover. */
+  private static boolean hasOldChains(Disk disk, HomeLayout home) {
+    return home.pairNames(disk).stream()
+        .filter(name -> name.matches("(dev|test)net-g.*"))
+        .anyMatch(name -> disk.exists(home.chains().resolve(name).resolve(home.genesisFileName())));
   }
 }

@@ -240,6 +240,7 @@ public class MainnetHandoverIT {
 
   /** The lock file names a living process, as it does while a node changes its program. */
   @Test
+  @Timeout(90)
   void aWatchWaitsUntilTheMainnetBuildRuns() throws Exception {
     HomeLayout home = new HomeLayout(copy("watched"));
     String[] watch = {"upgrade", "status", "--watch", "--home", home.root().toString()};
@@ -260,6 +261,11 @@ public class MainnetHandoverIT {
         assertThat(watched.get().exitCode()).as(watched.get().err()).isZero();
         assertThat(watched.get().out()).contains("has taken over");
         assertThat(watched.get().err()).containsOnlyOnce("waiting for the mainnet build");
+
+        // A mount point stays behind when its chains move to the archive.
+        Files.createDirectories(
+            home.pair(new ChainPointer(new FileDisk(), home.archive()).read().orElseThrow()));
+        assertThat(upgrades(watch).out()).contains("has taken over");
       }
     } finally {
       between.destroy();
