@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.alphadelta.cli.Typed;
@@ -97,6 +98,23 @@ class TwoCommandsIT {
     assertRefusedAtOnce(type(node, "upgrade propose --yes"), "too-early");
     json(node, "upgrade propose --out %s", draft);
     assertRefusedAtOnce(type(node, "proposal submit %s", draft), "too-early");
+  }
+
+  @Test
+  void aProposerThatMustPauseIsRefusedBeforeTheReview() throws IOException {
+    List<String> numbers = new ArrayList<>(TIMING.options(NetworkId.DEVNET));
+    numbers.set(numbers.indexOf("--resubmission-pause") + 1, "20blocks");
+    List<LiveMember> members = start(LiveNetwork.found(directory, 2, List.of(), numbers)).members();
+    LiveMember proposer = members.getFirst();
+    String propose = "upgrade propose --activation-height 200000 --yes --wait";
+    String id = json(proposer, propose).path("proposal_id").asString();
+    long closed = json(proposer, "proposal withdraw %s --yes --wait", id).path("height").asLong();
+
+    assertRefusedAtOnce(type(proposer, propose), "resubmission-pause");
+    json(members.getLast(), propose);
+
+    await("the last block of the pause", () -> proposer.newestHeight() >= closed + 19);
+    json(proposer, propose);
   }
 
   @Test
@@ -245,7 +263,10 @@ class TwoCommandsIT {
   }
 
   private LiveNetwork start(int validators, ChainTiming timing) throws IOException {
-    LiveNetwork network = LiveNetwork.found(directory, validators, timing);
+    return start(LiveNetwork.found(directory, validators, timing));
+  }
+
+  private static LiveNetwork start(LiveNetwork network) {
     network.members().forEach(network::start);
     await(
         "Alpha that accepts proposals",

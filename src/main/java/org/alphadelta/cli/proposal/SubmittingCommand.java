@@ -19,8 +19,6 @@ import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.proposal.ProposalSource;
 import org.alphadelta.operator.proposal.UpgradeDraft;
 import org.alphadelta.protocol.genesis.GenesisParameters;
-import org.alphadelta.protocol.governance.GovernanceRejections;
-import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
 import org.alphadelta.storage.disk.HomeLayout;
 import picocli.CommandLine.Command;
@@ -52,16 +50,7 @@ public abstract class SubmittingCommand extends ProposalRequest {
   protected final int reviewAndSubmit(UpgradeDraft draft, ProposalSource source)
       throws IOException, ConfigException, InterruptedException {
     NodeHttpClient admin = adminClient();
-    throwIfRefused(source.checkNotTooEarly());
-    throwIfRefused(
-        proposalLookup().fetchProposals("", 0, 0).stream()
-            .filter(one -> one.status() == ProposalStatus.OPEN)
-            .filter(one -> validatorNames().isOwn(one.proposer().key()))
-            .findFirst()
-            .map(
-                one ->
-                    GovernanceRejections.proposerHasOpenProposal(
-                        one.proposer(), one.proposalId())));
+    throwIfRefused(source.checkProposer(key -> validatorNames().isOwn(key)));
     ProposalReview review = printReview(draft, source);
     confirmation.warnAndConfirm(
         shell(),

@@ -1,15 +1,19 @@
 package org.alphadelta.operator.proposal;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.alphadelta.core.HeightForecast;
 import org.alphadelta.core.OperatorError;
+import org.alphadelta.core.PublicKey;
 import org.alphadelta.core.Rejection;
 import org.alphadelta.core.chain.ChainKind;
 import org.alphadelta.core.chain.ChainParameters;
 import org.alphadelta.core.chain.Committee;
 import org.alphadelta.node.api.json.ChainApi.HeadJson;
+import org.alphadelta.node.api.json.GovernanceApi.ProposalJson;
 import org.alphadelta.node.api.json.RivalJson;
 import org.alphadelta.operator.client.NodeHttpClient;
 import org.alphadelta.operator.client.RemoteGenesis;
@@ -18,6 +22,7 @@ import org.alphadelta.protocol.governance.GovernanceRejections;
 import org.alphadelta.protocol.governance.ProposalRules;
 import org.alphadelta.protocol.governance.ProposalStatus;
 import org.alphadelta.protocol.governance.ProposalTerms;
+import org.alphadelta.protocol.ledger.state.Mappings;
 
 /**
  * The chains that a draft would upgrade.
@@ -56,11 +61,31 @@ public record ProposalSource(
     return chains.parameters(ChainKind.ALPHA);
   }
 
-  /** Returns a rejection if the next block is too early for any proposal. It needs a node. */
-  public Optional<Rejection> checkNotTooEarly() {
+  /** Returns a rejection if the next block takes no proposal of this validator. It needs a node. */
+  public Optional<Rejection> checkProposer(Predicate<PublicKey> isOwn) {
     long next = forecast.height() + 1;
     long gate = chains.pair().alpha().header().deltaMinAlphaBlocks();
-    return next <= gate ? Optional.of(GovernanceRejections.tooEarly(next, gate)) : Optional.empty();
+    return ProposalRules.checkNotTooEarly(next, gate)
+        .or(() -> fetchNewestProposal(isOwn).flatMap(last -> checkMayFollow(last, next)));
+  }
+
+  private Optional<ProposalJson> fetchNewestProposal(Predicate<PublicKey> isOwn) {
+    return new ProposalLookup(node.orElseThrow())
+        .fetchProposals("", 0, 0).stream()
+            .filter(one -> isOwn.test(one.proposer().key()))
+            .max(Comparator.comparingLong(ProposalJson::createdAtHeight));
+  }
+
+  private Optional<Rejection> checkMayFollow(ProposalJson last, long height) {
+    if (last.status() == ProposalStatus.OPEN) {
+      return Optional.of(
+          GovernanceRejections.proposerHasOpenProposal(last.proposer(), last.proposalId()));
+    }
+    String closures = Mappings.program(ChainKind.ALPHA) + "/mapping/" + Mappings.CLOSURES;
+    return node.orElseThrow()
+        .getIfFound("/network/program/" + closures + "/" + last.proposalId())
+        .map(entry -> entry.at("/value/height").asLong())
+        .flatMap(closed -> ProposalRules.checkPauseOver(height, closed, parameters()));
   }
 
   public List<RivalJson> fetchRivals(ProposalTerms draft) {

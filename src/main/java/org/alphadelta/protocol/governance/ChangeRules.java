@@ -200,11 +200,11 @@ public final class ChangeRules {
   /** Delta's first block must be free to refer to a block of the genesis committee. */
   private static Optional<Rejection> checkNotEarlyOrUpgradeScheduled(
       GovernanceContext context, GovernanceState state) {
-    return context.height() <= context.deltaMinAlphaBlocks()
-        ? Optional.of(
-            GovernanceRejections.tooEarly(context.height(), context.deltaMinAlphaBlocks()))
-        : ChangeSchedule.scheduledUpgradeHeight(context, state)
-            .map(ChangeRejections::upgradeScheduled);
+    return ProposalRules.checkNotTooEarly(context.height(), context.deltaMinAlphaBlocks())
+        .or(
+            () ->
+                ChangeSchedule.scheduledUpgradeHeight(context, state)
+                    .map(ChangeRejections::upgradeScheduled));
   }
 
   private static Optional<Rejection> checkParametersCurrent(
@@ -222,11 +222,10 @@ public final class ChangeRules {
             () ->
                 changes
                     .lastRefusalHeightOf(sender)
-                    .map(
+                    .flatMap(
                         closed ->
-                            LongMath.saturatedAdd(closed, context.parameters().resubmissionPause()))
-                    .filter(next -> context.height() < next)
-                    .map(next -> GovernanceRejections.resubmittedTooSoon(context.height(), next)));
+                            ProposalRules.checkPauseOver(
+                                context.height(), closed, context.parameters())));
   }
 
   /** Rotations are free, and every verifier must follow them. Their rate is therefore limited. */

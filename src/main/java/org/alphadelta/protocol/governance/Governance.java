@@ -250,9 +250,10 @@ public final class Governance {
     if (!context.committee().contains(proposer)) {
       return Optional.of(GovernanceRejections.notAMember(proposer));
     }
-    if (context.height() <= context.deltaMinAlphaBlocks()) {
-      return Optional.of(
-          GovernanceRejections.tooEarly(context.height(), context.deltaMinAlphaBlocks()));
+    Optional<Rejection> early =
+        ProposalRules.checkNotTooEarly(context.height(), context.deltaMinAlphaBlocks());
+    if (early.isPresent()) {
+      return early;
     }
     Optional<Proposal> open = state.openProposalOf(proposer);
     if (open.isPresent()) {
@@ -260,14 +261,10 @@ public final class Governance {
           GovernanceRejections.proposerHasOpenProposal(
               new Address(context.chain().network(), proposer), open.get().id()));
     }
-    long pause = context.parameters().resubmissionPause();
     return state
         .lastClosingHeightOf(proposer)
-        .filter(closed -> context.height() - closed < pause)
-        .map(
-            closed ->
-                GovernanceRejections.resubmittedTooSoon(
-                    context.height(), closed + Math.min(pause, Long.MAX_VALUE - closed)));
+        .flatMap(
+            closed -> ProposalRules.checkPauseOver(context.height(), closed, context.parameters()));
   }
 
   /** A key that has left may be stolen, so an outdated list of members must not bring it back. */

@@ -98,7 +98,7 @@ public final class GovernanceRejections {
 
   // Rejections of a new proposal.
 
-  public static Rejection tooEarly(long height, long deltaMinAlphaBlocks) {
+  static Rejection tooEarly(long height, long deltaMinAlphaBlocks) {
     return Rejection.of(
         TOO_EARLY,
         lenientFormat(

@@ -1,5 +1,6 @@
 package org.alphadelta.protocol.governance;
 
+import com.google.common.math.LongMath;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,6 +52,22 @@ public final class ProposalRules {
   public static Optional<Rejection> checkTerms(
       ProposalTerms terms, ChainId source, Committee committee) {
     return checkTermsExceptKeys(terms, source, committee).or(() -> checkKeys(terms, committee));
+  }
+
+  /** Checks that a block at {@code height} may hold a proposal or a validator change. */
+  public static Optional<Rejection> checkNotTooEarly(long height, long deltaMinAlphaBlocks) {
+    return height <= deltaMinAlphaBlocks
+        ? Optional.of(GovernanceRejections.tooEarly(height, deltaMinAlphaBlocks))
+        : Optional.empty();
+  }
+
+  /** Checks that a proposer whose last proposal closed at {@code closed} has waited long enough. */
+  public static Optional<Rejection> checkPauseOver(
+      long height, long closed, ChainParameters parameters) {
+    long notBefore = LongMath.saturatedAdd(closed, parameters.resubmissionPause());
+    return height < notBefore
+        ? Optional.of(GovernanceRejections.resubmittedTooSoon(height, notBefore))
+        : Optional.empty();
   }
 
   /** Runs the part of {@link #checkTerms} that needs no curve arithmetic. */
