@@ -93,6 +93,7 @@ final class UpgradeStatusCommand extends AdnCommand {
   }
 
   private void findNode() throws IOException, ConfigException {
+    node.ifPresent(NodeHttpClient::shutdown); // A watch finds the node anew for each poll.
     node =
         home.isPresent()
             ? NodeOption.findRunningNode(home.get(), context())
