@@ -36,6 +36,8 @@
     <adn.flag.network-upgrades/>
     <adn.flags>${adn.flag.mainnet}${adn.flag.network-upgrades}</adn.flags>
     <adn.tools.classes>${project.build.directory}/tools-classes</adn.tools.classes>
+    <!-- Only the dev build names local variables for a debugger, because a node holds their tables in memory. -->
+    <adn.debug.info>source,lines,vars</adn.debug.info>
 
     <!-- LevelDB's native code and Akka's use of Unsafe would otherwise print warnings into every test log. -->
     <adn.test.jvm>-XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dsun.net.httpserver.nodelay=true ${adn.test.simulator}</adn.test.jvm>
@@ -811,6 +813,7 @@
         <configuration>
           <release>25</release>
           <parameters>true</parameters>
+          <debuglevel>${adn.debug.info}</debuglevel>
           <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -1306,6 +1309,7 @@
         <!-- No such folder exists: this only leaves out the tests of upgrades. -->
         <adn.variant.test>src/inert-test</adn.variant.test>
         <adn.flag.mainnet>mainnet</adn.flag.mainnet>
+        <adn.debug.info>source,lines</adn.debug.info>
       </properties>
     </profile>
 
@@ -1319,6 +1323,7 @@
       <properties>
         <adn.build>network-upgrades</adn.build>
         <adn.flag.network-upgrades>network-upgrades</adn.flag.network-upgrades>
+        <adn.debug.info>source,lines</adn.debug.info>
       </properties>
     </profile>
 
