@@ -285,7 +285,9 @@ public final class InitCommand extends AdnCommand {
       printNote(
           "note: this home has no pin file yet. To join a network, copy its pin file to "
               + created.pins()
-              + ". To found one, run 'adn validator apply --founding FOUNDING_FILE --name NAME --out FILE' next.");
+              + (address.isEmpty()
+                  ? "."
+                  : ". To found one, run 'adn validator apply --founding FOUNDING_FILE --name NAME --out FILE' next."));
     }
   }
 

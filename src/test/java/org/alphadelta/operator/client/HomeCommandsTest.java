@@ -73,6 +73,7 @@ class HomeCommandsTest {
     Cli.Outcome made =
         cli.type("init --home %s --network devnet --observer -o json", home).exitsWith(0);
     assertThat(made.json().path("validator").isNull()).isTrue();
+    assertThat(made.err()).contains("To join a network").doesNotContain("validator apply");
     assertThat(home.resolve("keys/validator.key")).doesNotExist();
     assertThat(cli.run("keys", "list", "--home", home).out().lines()).hasSize(1);
   }
