@@ -36,8 +36,8 @@
     <adn.flag.network-upgrades/>
     <adn.flags>${adn.flag.mainnet}${adn.flag.network-upgrades}</adn.flags>
     <adn.tools.classes>${project.build.directory}/tools-classes</adn.tools.classes>
-    <!-- Only the dev build names local variables for a debugger, because a node holds their tables in memory. -->
-    <adn.debug.info>source,lines,vars</adn.debug.info>
+    <!-- A node would hold the names of local variables in memory. For a debugger, add vars with -D. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
 
     <!-- LevelDB's native code and Akka's use of Unsafe would otherwise print warnings into every test log. -->
     <adn.test.jvm>-XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:FreqInlineSize=35 -XX:MaxInlineLevel=4 -XX:InlineSmallCode=400 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dsun.net.httpserver.nodelay=true ${adn.test.simulator}</adn.test.jvm>
@@ -813,7 +813,6 @@
         <configuration>
           <release>25</release>
           <parameters>true</parameters>
-          <debuglevel>${adn.debug.info}</debuglevel>
           <proc>none</proc>
           <showWarnings>true</showWarnings>
           <compilerArgs>
@@ -1309,7 +1308,6 @@
         <!-- No such folder exists: this only leaves out the tests of upgrades. -->
         <adn.variant.test>src/inert-test</adn.variant.test>
         <adn.flag.mainnet>mainnet</adn.flag.mainnet>
-        <adn.debug.info>source,lines</adn.debug.info>
       </properties>
     </profile>
 
@@ -1323,7 +1321,6 @@
       <properties>
         <adn.build>network-upgrades</adn.build>
         <adn.flag.network-upgrades>network-upgrades</adn.flag.network-upgrades>
-        <adn.debug.info>source,lines</adn.debug.info>
       </properties>
     </profile>
 
