@@ -143,7 +143,13 @@ public record JournalFiles(
 
     @Override
     public boolean visit(LevelEntries.Entry entry) {
-      if (entry.key().length != AkkaKey.BYTES || AkkaKey.of(entry.key()).sequence() != next) {
+      if (entry.key().length != AkkaKey.BYTES) {
+        return false;
+      }
+      long sequence = AkkaKey.of(entry.key()).sequence();
+      if (sequence != next) {
+        // A second entry for a record is damage, which the reader must reach and report.
+        isWanted = sequence > next;
         return false;
       }
       Optional<SkimmedRecord> record =

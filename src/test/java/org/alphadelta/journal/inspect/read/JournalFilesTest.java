@@ -51,4 +51,28 @@ class JournalFilesTest {
     JournalFiles.skim(directory, "audit", one -> seen.add(one.sequence()) && one.sequence() < 3);
     assertThat(seen).containsExactly(1L, 2L, 3L);
   }
+
+  @Test
+  void skipsNothingAfterAnOverwrittenRecord() throws IOException {
+    List<JournalRecord> records = Histories.audit(5);
+    Forgery.write(directory, records);
+    try (DB db = LevelEngine.NATIVE.open(directory)) {
+      db.put(Forgery.key(Forgery.FIRST, 3, 0), AkkaEnvelope.encode(records.get(2)));
+    }
+    assertThat(skimAll()).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void skipsNothingAfterARecordThatIsMarkedAsDeleted() throws IOException {
+    Forgery.write(directory, Histories.audit(5));
+    try (DB db = LevelEngine.NATIVE.open(directory)) {
+      db.put(Forgery.key(Forgery.FIRST, 3, 1), new byte[0]);
+    }
+    assertThat(skimAll()).containsExactly(1L, 2L, 3L);
+  }
+
+  private List<Long> skimAll() {
+    JournalFiles.skim(directory, "audit", one -> seen.add(one.sequence()));
+    return seen;
+  }
 }
