@@ -118,6 +118,29 @@ class TwoCommandsIT {
   }
 
   @Test
+  void aProposerWhoseProposalHasLapsedNeedNotPause() throws IOException {
+    List<String> numbers = new ArrayList<>(TIMING.options(NetworkId.DEVNET));
+    numbers.set(numbers.indexOf("--resubmission-pause") + 1, "1000blocks");
+    LiveMember node =
+        start(LiveNetwork.found(directory, 1, List.of(), numbers)).members().getFirst();
+    String propose = "upgrade propose --activation-height 200000 --yes --wait";
+    String id = json(node, propose).path("proposal_id").asString();
+    JsonNode change = json(node, "proposal set-parameters --transfer-fee 7");
+    await("the change", () -> node.has("validators", "change-proposed"));
+    json(node, "proposal vote %s yes --yes --wait", change.findValue("change_id").asString());
+    await(
+        "the lapse",
+        () ->
+            node.ask("/v1/proposals/" + id)
+                .orElseThrow()
+                .path("status")
+                .asString()
+                .equals("lapsed"));
+
+    json(node, propose);
+  }
+
+  @Test
   void eachStepSaysWhatItMeansAndItsAdviceWorks() throws IOException {
     LiveMember node = start(1).members().getFirst();
     assertThat(type(node, "upgrade propose --yes --activate-in 1blocks").err())

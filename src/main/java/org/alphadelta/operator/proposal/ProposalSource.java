@@ -69,9 +69,11 @@ public record ProposalSource(
         .or(() -> fetchNewestProposal(isOwn).flatMap(last -> checkMayFollow(last, next)));
   }
 
+  /** A lapsed proposal does not count, because the chain demands no pause after it. */
   private Optional<ProposalJson> fetchNewestProposal(Predicate<PublicKey> isOwn) {
     return new ProposalLookup(node.orElseThrow())
         .fetchProposals("", 0, 0).stream()
+            .filter(one -> one.status() != ProposalStatus.LAPSED)
             .filter(one -> isOwn.test(one.proposer().key()))
             .max(Comparator.comparingLong(ProposalJson::createdAtHeight));
   }
