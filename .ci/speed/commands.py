@@ -70,7 +70,8 @@ def compare_journals(builds: list[Build], plan: Plan) -> Iterator[Figure]:
 def time_explanation_of_join(build: Build) -> float:
     """A node keeps its answer, so each round needs a start."""
     with build.node("long") as node:
-        node.wait_until(lambda: node.height() > 0)
+        # The chains may run before the journal has been replayed, which must not count.
+        node.wait_until(lambda: " node.started " in (build.folder / "long.log").read_text() and node.height() > 0)
         first = node.height()
         node.wait_until(lambda: node.height() > first + 3, 1)
         before = node.cpu_seconds()
