@@ -128,7 +128,11 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   public String utf8() {
-    return new String(content, StandardCharsets.UTF_8);
+    return utf8(0, content.length);
+  }
+
+  public String utf8(int from, int to) {
+    return new String(content, from, to - from, StandardCharsets.UTF_8);
   }
 
   @Override

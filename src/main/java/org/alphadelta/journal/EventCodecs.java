@@ -1,6 +1,7 @@
 package org.alphadelta.journal;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ public final class EventCodecs {
    */
   private static final String INFORMATIONAL = Streams.NODE + ".info.";
 
-  private final Map<String, EventCodec<?>> byManifest = new TreeMap<>();
+  private final Map<String, EventCodec<?>> byManifest = new LinkedHashMap<>();
   private final Map<String, EventCodec<?>> byType = new TreeMap<>();
   private final Names names;
 

@@ -2,9 +2,8 @@ package org.alphadelta.journal;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import com.google.common.collect.ObjectArrays;
+import com.google.common.primitives.Longs;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.alphadelta.core.Bytes;
@@ -128,21 +127,25 @@ public record JournalRecord(
    * optional fields {@code correlation} and {@code cause} are left out if both are absent.
    */
   public Hash expectedLink() {
-    List<Bytes> parts = new ArrayList<>();
-    parts.add(Bytes.utf8(Streams.storedName(stream)));
-    parts.add(encodeLong(sequence));
-    parts.add(previous.bytes());
-    parts.add(Bytes.utf8(manifest));
-    parts.add(payload);
-    parts.add(encodeLong(timeMillis));
+    Bytes[] parts = {
+      Bytes.utf8(Streams.storedName(stream)),
+      encodeLong(sequence),
+      previous.bytes(),
+      Bytes.utf8(manifest),
+      payload,
+      encodeLong(timeMillis)
+    };
     if (correlation.isPresent() || cause.isPresent()) {
-      parts.add(correlation.map(Correlation::canonical).orElse(Bytes.EMPTY));
-      parts.add(cause.map(id -> id.asStored().canonical()).orElse(Bytes.EMPTY));
+      Bytes[] context = {
+        correlation.map(Correlation::canonical).orElse(Bytes.EMPTY),
+        cause.map(id -> id.asStored().canonical()).orElse(Bytes.EMPTY)
+      };
+      parts = ObjectArrays.concat(parts, context, Bytes.class);
     }
-    return Sha256.tagged("adn/journal", parts.toArray(Bytes[]::new));
+    return Sha256.tagged("adn/journal", parts);
   }
 
   private static Bytes encodeLong(long value) {
-    return Bytes.of(ByteBuffer.allocate(Long.BYTES).putLong(0, value).array());
+    return Bytes.of(Longs.toByteArray(value));
   }
 }

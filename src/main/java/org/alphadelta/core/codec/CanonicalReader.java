@@ -132,8 +132,7 @@ public final class CanonicalReader {
   String readText(String type, int end) {
     int start = at;
     at = end;
-    Bytes encoded = bytes.slice(start, end);
-    String lenient = encoded.utf8();
+    String lenient = bytes.utf8(start, end);
     if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
       return lenient; // Valid UTF-8: skip the slow strict decoder.
     }
@@ -142,7 +141,7 @@ public final class CanonicalReader {
           .newDecoder()
           .onMalformedInput(CodingErrorAction.REPORT)
           .onUnmappableCharacter(CodingErrorAction.REPORT)
-          .decode(ByteBuffer.wrap(encoded.toArray()))
+          .decode(ByteBuffer.wrap(bytes.slice(start, end).toArray()))
           .toString();
     } catch (CharacterCodingException e) {
       throw layoutError(type, start, "malformed text", "UTF-8");

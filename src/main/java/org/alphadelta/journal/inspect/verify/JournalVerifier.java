@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -269,9 +270,10 @@ public final class JournalVerifier {
                   sequence,
                   "the event " + record.manifest() + " does not belong in stream " + stream);
             }
-            checks.forEach(
-                check ->
-                    check.checkEvent(record, known.event(), what -> reportWrong(sequence, what)));
+            Consumer<String> wrong = what -> reportWrong(sequence, what);
+            for (SemanticCheck check : checks) {
+              check.checkEvent(record, known.event(), wrong);
+            }
             governance.onEvent(record, known.event());
             if (known.event() instanceof ChainSwapEvent
                 && checks.stream().noneMatch(SemanticCheck::checksUpgradeSteps)) {
